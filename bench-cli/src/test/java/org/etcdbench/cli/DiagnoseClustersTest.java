@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Clusters with no ID or address in common are judged separately. */
+/** Clusters with no ID in common are judged separately. */
 class DiagnoseClustersTest {
   private static final HealthyOutputs MAIN = new HealthyOutputs("main", 900);
   private static final HealthyOutputs EVENTS = new HealthyOutputs("events", 2);
@@ -147,13 +147,6 @@ class DiagnoseClustersTest {
   }
 
   @Test
-  void aClusterThatWasRebuiltAtTheSameAddressesStaysOne() throws IOException {
-    String rebuilt = MAIN.transcript().replace("0000000001", "1000000001");
-
-    assertThat(problems(withAlarm(MAIN.transcript()) + rebuilt)).isEqualTo("note resolved");
-  }
-
-  @Test
   void anEmptyListOfAlarmsCountsForTheClusterThatWasAsked() throws IOException {
     String both = withAlarm(MAIN.transcript()) + EVENTS.transcript();
     String exported = "$ export ETCDCTL_ENDPOINTS=%s\n$ etcdctl alarm list\n";
@@ -194,7 +187,9 @@ class DiagnoseClustersTest {
     assertThat(problems(lists + failed + other)).isEqualTo("warning failed-requests in main-1");
     assertThat(problems(failed + other + lists)).isEqualTo("warning failed-requests in main-1");
     assertThat(problems(lists + failed + other + own)).isEqualTo("note resolved in main-1");
-    assertThat(problems(failed + own)).isEqualTo("note resolved");
+    assertThat(problems(failed + other + own + lists)).isEqualTo("note resolved in main-1");
+    assertThat(problems(failed + own + MAIN.transcript())).isEqualTo("note resolved");
+    assertThat(problems(failed + other)).isEqualTo("warning failed-requests");
   }
 
   @Test

@@ -116,7 +116,7 @@ class DiagnoseEvidenceTest {
 
   @ParameterizedTest
   @CsvSource({
-    "W | etcdserver: alarm NOSPACE raised by peer 7d08, true, warning quota",
+    "W | etcdserver: alarm NOSPACE raised by peer 7d08b3c6e1f2a459, true, warning quota",
     "C | wal: crc mismatch, true, warning damaged-data",
     "C | wal: crc mismatch, false, critical damaged-data",
     "C | etcdmain: member count is unequal, true, critical membership-rejected"
@@ -124,7 +124,10 @@ class DiagnoseEvidenceTest {
   void aLaterStatusEndsOnlyTheLoggedFaultsThatItDisproves(
       String line, boolean list, String expected) throws IOException {
     String transcript =
-        "2026-02-03 10:00:09.000000 "
+        (line.contains("peer")
+                ? ""
+                : "2026-02-03 10:00:08.000000 I | embed: listening for peers on https://192.0.2.12:2380\n")
+            + "2026-02-03 10:00:09.000000 "
             + line
             + "\n"
             + (list

@@ -239,14 +239,19 @@ class DiagnoseLogsTest {
 
   @Test
   void aLoggedSizeGivesWayToALaterStatusOrAHigherQuota() throws IOException {
-    String log = "incidents/sizes-in-log.log";
-    String metrics =
-        "etcd_server_quota_backend_bytes 8e9\netcd_mvcc_db_total_size_in_bytes 2.2e9\n";
+    HealthyOutputs cluster = new HealthyOutputs("main", 1);
+    String status = cluster.transcript();
+    String unnamed = text("incidents/sizes-in-log.log");
+    String log =
+        Diagnoses.line(0, "info", "skipped", "'local-member-id':'" + cluster.id(1) + "'") + unnamed;
+    String metrics = cluster.metrics(2_200_000_000L) + "etcd_server_quota_backend_bytes 8e9\n";
 
-    assertThat(DiagnoseCommandTest.json(file(text(log) + text(STATUS))).path("problems")).isEmpty();
-    assertThat(DiagnoseCommandTest.json(file(metrics), path(log)).path("problems")).isEmpty();
-    assertThat(DiagnoseCommandTest.json(file(text(STATUS) + text(log))).findValuesAsText("code"))
-        .containsExactly("near-quota");
+    assertThat(Diagnoses.problems(Diagnoses.json(directory, log + status))).isEmpty();
+    assertThat(Diagnoses.problems(Diagnoses.json(directory, metrics, log))).isEmpty();
+    for (String stands : List.of(status + log, unnamed + status, unnamed + metrics)) {
+      assertThat(Diagnoses.problems(Diagnoses.json(directory, stands)))
+          .isEqualTo("warning near-quota");
+    }
   }
 
   @ParameterizedTest

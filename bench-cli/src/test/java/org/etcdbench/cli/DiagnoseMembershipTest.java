@@ -86,11 +86,16 @@ class DiagnoseMembershipTest {
         HEALTHY.replaceFirst(
             "http://c:2379, c3.*", "Failed to get the status of endpoint http://c:2379 (EOF)");
 
-    assertThat(problems(removed(0, "d4"), HEALTHY)).isEqualTo("note resolved");
+    String withPeer =
+        line(0, "info", "started remote peer", "'local-member-id':'d4','remote-peer-id':'a1'")
+            + removed(0, "d4");
+
+    assertThat(problems(withPeer, HEALTHY)).isEqualTo("note resolved");
+    assertThat(problems(removed(0, "d4"), HEALTHY)).isEqualTo("critical membership-rejected");
     assertThat(problems(removed(0, "d4"), removal(0, "d4"))).isEqualTo("note resolved");
     assertThat(problems(removed(0, "d4"))).isEqualTo("critical membership-rejected");
     assertThat(problems(removed(0, "c3"), HEALTHY)).isEqualTo("critical membership-rejected");
-    assertThat(problems(removed(0, "d4") + down)).startsWith("critical membership-rejected");
+    assertThat(problems(withPeer + down)).startsWith("critical membership-rejected");
   }
 
   @Test

@@ -231,7 +231,7 @@ class DiagnoseSnapshotTest {
             .orElseThrow();
     Conclusions found = new Conclusions();
 
-    SnapshotRules.check(List.of(read), false, found);
+    SnapshotRules.check(List.of(read), file -> false, found);
 
     assertThat(read.checksum()).isEqualTo(Snapshot.Checksum.SKIPPED);
     assertThat(found.gaps()).singleElement().asString().contains("large.db", "--full");

@@ -32,10 +32,6 @@ class SecondClusterPropertyTest {
           "bench-core/src/test/resources/org/etcdbench/core/diagnosis/internal/evidence",
           "bench-core/src/test/resources/org/etcdbench/core/observe/logs");
 
-  /** Logs without a member ID, for which no cluster's IDs are other ones. */
-  private static final List<String> OF_ANY_CLUSTER =
-      List.of("k3s-own-lines.log", "sizes-in-log.log");
-
   @TempDir private Path directory;
 
   static List<Path> fixtures() throws IOException {
@@ -44,7 +40,6 @@ class SecondClusterPropertyTest {
       try (Stream<Path> files = Files.list(Repo.root().resolve(name))) {
         files
             .filter(file -> file.toString().matches(".*\\.(?:txt|log|metrics)"))
-            .filter(file -> !OF_ANY_CLUSTER.contains(file.getFileName().toString()))
             .sorted()
             .forEach(all::add);
       }

@@ -2,6 +2,7 @@ package org.etcdbench.core.diagnosis.internal;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param logs null without logs
  * @param warnings the unusual warnings and errors of all inputs, the most significant first
  * @param recovered whether every member was in order after the last log line
+ * @param unlinkedLogs the members whose logs no other evidence is known to share a cluster with, so
+ *     that neither the quota nor a recovery counts for them
  * @param history null without Prometheus
  * @param snapshots the database files
  */
@@ -32,6 +35,7 @@ public record ClusterDiagnosis(
     @Nullable LogAnalysis logs,
     List<LogAnalysis.Warning> warnings,
     boolean recovered,
+    Set<String> unlinkedLogs,
     @Nullable History history,
     List<Snapshot> snapshots) {
   /**
@@ -40,6 +44,11 @@ public record ClusterDiagnosis(
    * @param reason a phrase such as {@code empty}
    */
   public record Skipped(String file, String reason) {}
+
+  /** Whether the other evidence is known to be about every member whose log shows a problem. */
+  boolean covers(Problem logged) {
+    return Collections.disjoint(unlinkedLogs, logged.members());
+  }
 
   /** The clusters of the members whose logs show a problem. */
   List<String> clustersOf(Problem logged) {

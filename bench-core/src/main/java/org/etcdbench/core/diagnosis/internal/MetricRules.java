@@ -116,7 +116,9 @@ public final class MetricRules {
         }
       } else {
         rules.gauges(last);
-        last.dbBytes().ifPresent(bytes -> sizes.put(last.source(), (long) bytes));
+        if (!last.isAlone()) {
+          last.dbBytes().ifPresent(bytes -> sizes.put(last.source(), (long) bytes));
+        }
       }
     }
     for (LatencyMetric metric : p99s.keySet()) {

@@ -12,6 +12,7 @@ import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.etcdbench.core.fault.internal.DefaultIds;
 import org.etcdbench.core.fault.internal.QuotaUse;
 import org.etcdbench.core.internal.Units;
 
@@ -86,9 +87,15 @@ public record MetricsDump(String source, Map<Series, Double> values)
     return label("etcd_server_id", "server_id");
   }
 
-  /** A value that is equal for all dumps of one member. */
+  /** Whether it has etcd's default ID and no peer, and so is a cluster of its own. */
+  boolean isAlone() {
+    return memberId().filter(DefaultIds::include).isPresent() && activePeers().isEmpty();
+  }
+
+  /** A value that is equal for all dumps of one member, or of one process with a default ID. */
   public String identity() {
     return memberId()
+        .filter(id -> !DefaultIds.include(id))
         .or(() -> sum(STARTED).stream().mapToObj(Double::toString).findFirst())
         .orElse(source);
   }

@@ -105,9 +105,13 @@ public final class Ranking {
     for (Problem problem : Lists.transform(logged, one -> one.in(diagnosis.clustersOf(one)))) {
       boolean disproved =
           OF_CLUSTER.contains(problem.fault()) || (listed && OF_PROCESS.contains(problem.fault()));
-      if (diagnosis.recovered() && disproved && problem.severity() == Severity.CRITICAL) {
+      boolean covered = diagnosis.covers(problem);
+      if (covered
+          && diagnosis.recovered()
+          && disproved
+          && problem.severity() == Severity.CRITICAL) {
         all.add(problem.over("A later status shows all members in order."));
-      } else if (problem.fault() == Fault.NEAR_QUOTA) {
+      } else if (covered && problem.fault() == Fault.NEAR_QUOTA) {
         loggedSize(problem, diagnosis).ifPresent(all::add);
       } else if (slowDisk && SIGNS_OF_SLOW_DISK.contains(problem.fault())) {
         all.add(

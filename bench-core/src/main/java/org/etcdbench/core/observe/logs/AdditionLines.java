@@ -70,7 +70,8 @@ final class AdditionLines {
         serves(entry);
       }
     } else if (entry.foreign()) {
-      ForeignLines.change(entry.message()).ifPresent(change -> tally.changed(change, place));
+      ForeignLines.change(entry.message())
+          .ifPresent(change -> tally.changed(member, change, place));
       if (ForeignLines.isReady(entry)) {
         tally.joined(member, place);
       }
@@ -148,7 +149,7 @@ final class AdditionLines {
     if (isReplayed(entry)) {
       tally.replayed(member, change, place);
     } else {
-      tally.changed(change, place);
+      tally.changed(member, change, place);
     }
   }
 

@@ -6,28 +6,32 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.fault.internal.DefaultIds;
 import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.fault.internal.HealthyCluster;
 import org.etcdbench.core.fault.internal.MembershipChange;
 import org.etcdbench.core.fault.internal.RefusedChange;
+import org.etcdbench.core.fault.internal.RelatedLogs;
 import org.etcdbench.core.fault.internal.Symptom;
 import org.etcdbench.core.fault.internal.UnstartedMember;
 import org.etcdbench.core.observe.logs.LogClock.Place;
 import org.etcdbench.core.observe.logs.internal.LogQuotes;
 import org.etcdbench.core.result.log.LogFault;
 
-/** Collects the failed member additions of all logs. A success in one log counts for the others. */
+/**
+ * Collects the failed member additions of all logs. A success counts for the logs of its cluster.
+ */
 final class AdditionTally {
   /** kubeadm retries twice a second for two minutes. Beyond this, the oldest lines are dropped. */
   private static final int MAX_REFUSALS = 1000;
@@ -48,12 +52,14 @@ final class AdditionTally {
 
   private record Refusal(String loggedBy, RefusedChange kind, LogEntry entry, Place place) {}
 
+  private record Change(String loggedBy, MembershipChange kind) {}
+
   /** The log with a removal, and whether the line names a writer other than the removed member. */
   private record Witness(String log, boolean otherId) {}
 
   private final Deque<Refusal> refusals = new ArrayDeque<>();
   private final List<Unstarted> unstarted = new ArrayList<>();
-  private final Map<MembershipChange, Place> lastChanges = new EnumMap<>(MembershipChange.class);
+  private final Map<Change, Place> lastChanges = new HashMap<>();
 
   /** The members that connected to any other, or were removed. */
   private final Set<String> settled = new HashSet<>();
@@ -69,29 +75,32 @@ final class AdditionTally {
   }
 
   void refused(String member, RefusedChange kind, LogEntry entry, Place place) {
-    if (lastChanges.entrySet().stream()
-        .anyMatch(last -> kind.isEndedBy(last.getKey()) && last.getValue().isAfter(place))) {
-      return;
-    }
     if (refusals.size() == MAX_REFUSALS) {
       refusals.removeFirst();
     }
     refusals.add(new Refusal(member, kind, entry, place));
   }
 
-  void changed(MembershipChange change, Place place) {
-    lastChanges.merge(change, place, (last, next) -> last.isAfter(next) ? last : next);
-    end(one -> one.kind().isEndedBy(change), place);
+  void changed(String member, MembershipChange change, Place place) {
+    lastChanges.merge(
+        new Change(member, change), place, (last, next) -> last.isAfter(next) ? last : next);
+  }
+
+  private boolean isEnded(Refusal refusal, RelatedLogs related) {
+    return lastChanges.entrySet().stream()
+        .filter(last -> refusal.kind().isEndedBy(last.getKey().kind()))
+        .filter(last -> last.getValue().isAfter(refusal.place()))
+        .anyMatch(last -> related.countsFor(last.getKey().loggedBy(), refusal.loggedBy()));
   }
 
   /** Takes a change that a starting member repeats, as it does one kind of refusal. */
   void replayed(String member, MembershipChange change, Place place) {
-    end(
+    refusals.removeIf(
         one ->
             one.loggedBy().equals(member)
                 && one.kind() == RefusedChange.LEARNER_LIMIT
-                && one.kind().isEndedBy(change),
-        place);
+                && one.kind().isEndedBy(change)
+                && place.isAfter(one.place()));
   }
 
   /** Records that a program such as k3s has got its own member into the cluster. */
@@ -99,10 +108,6 @@ final class AdditionTally {
     refusals.removeIf(
         one ->
             one.loggedBy().equals(member) && one.entry().foreign() && !one.place().isAfter(place));
-  }
-
-  private void end(Predicate<Refusal> ended, Place place) {
-    refusals.removeIf(ended.and(one -> place.isAfter(one.place())));
   }
 
   void settled(String id) {
@@ -118,9 +123,14 @@ final class AdditionTally {
   }
 
   /** Whether another member logged the removal of this ID, or of any if the ID is empty. */
-  boolean wasRemoved(String member, String id) {
+  boolean wasRemoved(String member, String id, RelatedLogs related) {
     return (id.isEmpty() ? removals.values() : removals.get(id))
-        .stream().anyMatch(one -> one.otherId() || !one.log().equals(member));
+        .stream()
+            .filter(
+                one ->
+                    (!id.isEmpty() && !DefaultIds.include(id))
+                        || related.countsFor(one.log(), member))
+            .anyMatch(one -> one.otherId() || !one.log().equals(member));
   }
 
   void unstarted(Unstarted member) {
@@ -130,15 +140,9 @@ final class AdditionTally {
   /**
    * One fault for each unstarted member, and then for each kind of refusal, which it may explain.
    */
-  List<LogFault> finish(HealthyCluster healthy) {
-    if (healthy.followsLogs()) {
-      // the loss of the quorum remains a problem after it has ended
-      unstarted.removeIf(
-          one ->
-              one.kind() != UnstartedMember.QUORUM_LOST
-                  && healthy.isUp().or(healthy.hasLeft()).test(one.id()));
-      refusals.removeIf(one -> one.kind().needsLearner() && healthy.hasOnlyVoters());
-    }
+  List<LogFault> finish(Function<String, HealthyCluster> clusters, RelatedLogs related) {
+    unstarted.removeIf(one -> isOver(one, clusters.apply(one.loggedBy())));
+    refusals.removeIf(one -> isEnded(one, related) || isOver(one, clusters.apply(one.loggedBy())));
     Map<String, List<Unstarted>> byId =
         unstarted.stream()
             .filter(one -> !settled.contains(one.id()))
@@ -149,8 +153,19 @@ final class AdditionTally {
             .collect(Collectors.groupingBy(Refusal::kind, TreeMap::new, Collectors.toList()));
     return Stream.concat(
             byId.values().stream().map(AdditionTally::ofMember),
-            byKind.values().stream().map(this::ofRefusals))
+            byKind.values().stream().map(lines -> ofRefusals(lines, related)))
         .toList();
+  }
+
+  /** The loss of the quorum remains a problem after it has ended. */
+  private static boolean isOver(Unstarted member, HealthyCluster healthy) {
+    return healthy.followsLogs()
+        && member.kind() != UnstartedMember.QUORUM_LOST
+        && healthy.isUp().or(healthy.hasLeft()).test(member.id());
+  }
+
+  private static boolean isOver(Refusal refusal, HealthyCluster healthy) {
+    return healthy.followsLogs() && refusal.kind().needsLearner() && healthy.hasOnlyVoters();
   }
 
   private static LogFault ofMember(List<Unstarted> lines) {
@@ -170,7 +185,7 @@ final class AdditionTally {
         worst.kind().advice());
   }
 
-  private LogFault ofRefusals(List<Refusal> lines) {
+  private LogFault ofRefusals(List<Refusal> lines, RelatedLogs related) {
     Symptom usual = lines.get(0).kind().symptom();
     Symptom general =
         (hasInfo || lines.get(0).entry().foreign())
@@ -188,6 +203,6 @@ final class AdditionTally {
     FaultTally fault = new FaultTally();
     lines.forEach(
         one -> fault.add(one.loggedBy(), new FaultLine(symptom, one.entry(), one.place())));
-    return fault.finish().get(0);
+    return fault.finish(related).get(0);
   }
 }

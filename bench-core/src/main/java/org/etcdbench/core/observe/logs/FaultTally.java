@@ -16,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.RelatedLogs;
 import org.etcdbench.core.fault.internal.Symptom;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.observe.logs.LogClock.Place;
@@ -132,13 +133,18 @@ final class FaultTally {
     return one.isAfter(other) ? one : other;
   }
 
-  /** A member that crashes repeatedly has not recovered just because it is running again. */
-  private boolean isOver(Fault fault, Lines lines, String member) {
+  /**
+   * A member that crashes repeatedly has not recovered just because it is running again. The pods
+   * of two clusters may have one name.
+   */
+  private boolean isOver(Fault fault, Lines lines, String member, RelatedLogs related) {
     Place last = lines.last.get(member);
     Stream<Place> ends =
         lines.ending != null && lines.crashes.count(member) < CRASH_LOOP
-            ? Stream.ofNullable(served.get(member))
-            : disarmed.getOrDefault(fault, Map.of()).values().stream();
+            ? Stream.ofNullable(served.get(member)).filter(any -> related.countsFor(member, member))
+            : disarmed.getOrDefault(fault, Map.of()).entrySet().stream()
+                .filter(one -> related.countsFor(one.getKey(), member))
+                .map(Map.Entry::getValue);
     return last != null && ends.anyMatch(end -> end.isAfter(last));
   }
 
@@ -153,7 +159,7 @@ final class FaultTally {
   }
 
   /** The faults, in the order of their declaration. */
-  List<LogFault> finish() {
+  List<LogFault> finish(RelatedLogs related) {
     // the warnings that preceded the failure name the limit
     join(Fault.FEW_FILES, Fault.OUT_OF_FILES);
     // the side that presents a certificate is told only that it is bad
@@ -165,7 +171,9 @@ final class FaultTally {
         join(vague, Fault.CERTIFICATE_EXPIRED);
       }
     }
-    return faults.entrySet().stream().map(one -> fault(one.getKey(), one.getValue())).toList();
+    return faults.entrySet().stream()
+        .map(one -> fault(one.getKey(), one.getValue(), related))
+        .toList();
   }
 
   /** Counts the lines of a lesser fault for the one that explains it, if the logs have both. */
@@ -179,7 +187,7 @@ final class FaultTally {
     }
   }
 
-  private LogFault fault(Fault fault, Lines lines) {
+  private LogFault fault(Fault fault, Lines lines, RelatedLogs related) {
     List<LogEntry> examples =
         Stream.concat(Stream.of(lines.quoted), lines.examples.values().stream()).toList();
     List<String> details = new ArrayList<>();
@@ -206,7 +214,7 @@ final class FaultTally {
         LogQuotes.excerpt(LogTexts.inFull(lines.quoted)),
         lines.ending != null,
         List.copyOf(lines.members.values()),
-        lines.members.keySet().stream().allMatch(member -> isOver(fault, lines, member)),
+        lines.members.keySet().stream().allMatch(member -> isOver(fault, lines, member, related)),
         lines.ending != null,
         isAbandonedHandshake(fault, lines) ? ABANDONED_HANDSHAKE : lines.symptom.advice());
   }

@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.fault.internal.HealthyCluster;
 import org.etcdbench.core.fault.internal.LoggedIds;
+import org.etcdbench.core.fault.internal.RelatedLogs;
 import org.etcdbench.core.observe.logs.internal.LogQuotes;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogCause;
@@ -186,7 +188,7 @@ public final class LogAnalyzer {
     if (members.size() == MAX_FILES) {
       throw tooMany(source);
     }
-    MemberTally member = new MemberTally(LogQuotes.printable(name), shared);
+    MemberTally member = new MemberTally(LogQuotes.printable(name), source, shared);
     members.add(member);
     open.add(member);
     open.forEach(one -> one.limit(MAX_OPEN_REQUESTS / open.size()));
@@ -214,13 +216,19 @@ public final class LogAnalyzer {
 
   /** Returns the analysis. Call once, after the last input. */
   public LogAnalysis finish() {
-    return finish(HealthyCluster.UNKNOWN);
+    return finish(log -> HealthyCluster.UNKNOWN);
   }
 
-  /** Like {@link #finish()}, with other evidence about the members that joined or left. */
-  public LogAnalysis finish(HealthyCluster healthy) {
+  /** Like {@link #finish()}, with other evidence about the cluster of each named log. */
+  public LogAnalysis finish(Function<String, HealthyCluster> healthy) {
+    RelatedLogs related = new RelatedLogs(ids());
     Map<String, LoggedMember> logs = new LinkedHashMap<>();
-    members.forEach(member -> logs.merge(member.name(), member.finish(healthy), LogAnalyzer::both));
+    members.forEach(
+        member ->
+            logs.merge(
+                member.name(),
+                member.finish(healthy.apply(member.name()), related),
+                LogAnalyzer::both));
     members.forEach(member -> member.blameLeaders(members));
     logs.keySet().retainAll(names);
     clients.end();
@@ -234,14 +242,14 @@ public final class LogAnalyzer {
         shared.timeline().timeline(),
         shared.warnings().finish(),
         assumedUtc,
-        faults(healthy),
+        faults(healthy, related),
         notChecked());
   }
 
-  private List<LogFault> faults(HealthyCluster healthy) {
+  private List<LogFault> faults(Function<String, HealthyCluster> healthy, RelatedLogs related) {
     return Streams.concat(
-            shared.faults().finish().stream(),
-            shared.additions().finish(healthy).stream(),
+            shared.faults().finish(related).stream(),
+            shared.additions().finish(healthy, related).stream(),
             shared.sizes().fault().stream())
         .sorted(Comparator.comparing(fault -> Fault.withCode(fault.code()).orElseThrow()))
         .toList();

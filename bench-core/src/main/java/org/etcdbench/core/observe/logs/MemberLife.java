@@ -93,11 +93,6 @@ final class MemberLife {
     return phase == Phase.STOPPING && stop != null && stop.isWithin(STOP_TIME, clock.now());
   }
 
-  /** Whether the member has logged that it was removed. */
-  boolean wasRemoved() {
-    return removal.isReported();
-  }
-
   /** Records that the time went back, so that the log of another member may follow. */
   void rewind() {
     phase = Phase.UNKNOWN;

@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.fault.internal.HealthyCluster;
 import org.etcdbench.core.fault.internal.LoggedIds;
+import org.etcdbench.core.fault.internal.RelatedLogs;
 import org.etcdbench.core.result.LogEvents;
 import org.etcdbench.core.result.log.LogCause.Kind;
 import org.etcdbench.core.result.log.LogCount;
@@ -57,6 +58,7 @@ final class MemberTally implements LeaderLines.Receiver {
   private record Delay(long fromNs, long toNs) {}
 
   private final String name;
+  private final String source;
   private final Shared shared;
   private final Map<LogCount, Long> counts = new EnumMap<>(LogCount.class);
   private final Map<Kind, CauseTally> causes = new EnumMap<>(Kind.class);
@@ -90,7 +92,8 @@ final class MemberTally implements LeaderLines.Receiver {
   /** The last real timestamp. Leaderless periods must not use synthetic times. */
   private @Nullable Long stampNs;
 
-  MemberTally(String name, Shared shared) {
+  MemberTally(String name, String source, Shared shared) {
+    this.source = source;
     this.name = name;
     this.shared = shared;
     this.life = new MemberLife(name, shared.faults(), clock);
@@ -135,8 +138,8 @@ final class MemberTally implements LeaderLines.Receiver {
     if (!writer.isEmpty()) {
       leaders.named(writer, leaderNs());
       life.named(writer, entry);
-      ids.take(writer, entry);
     }
+    ids.take(writer, entry);
     traces.advance(nowNs);
     revocations.advance(nowNs);
     settle(maxOpen, MAX_DELAYS);
@@ -176,7 +179,7 @@ final class MemberTally implements LeaderLines.Receiver {
   }
 
   LoggedIds ids() {
-    return ids.ids(name, peers.ids(), life.wasRemoved());
+    return ids.ids(name, source, peers.ids());
   }
 
   String name() {
@@ -435,12 +438,12 @@ final class MemberTally implements LeaderLines.Receiver {
   }
 
   /** Attributes the remaining delays, after the last entry. */
-  LoggedMember finish(HealthyCluster healthy) {
+  LoggedMember finish(HealthyCluster healthy, RelatedLogs related) {
     leaders.end(leaderNs());
     // a removed ID never returns, so a list without it cannot be earlier
     life.end(
         id ->
-            shared.additions().wasRemoved(name, id)
+            shared.additions().wasRemoved(name, id, related)
                 || (healthy.hasLeft().test(id) && (!id.isEmpty() || healthy.followsLogs())));
     additions.end();
     traces.end();

@@ -55,10 +55,6 @@ final class Removal {
     lines.add(line);
   }
 
-  boolean isReported() {
-    return !lines.isEmpty();
-  }
-
   /** A removed member cannot serve clients, so a new one has taken its place. */
   void served(Place place) {
     replaced = !lines.isEmpty() && place.isAfter(lines.get(lines.size() - 1).place());

@@ -1,5 +1,6 @@
 package org.etcdbench.core.diagnosis.internal.evidence;
 
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -8,7 +9,6 @@ import org.etcdbench.core.diagnosis.internal.Signal;
 import org.etcdbench.core.diagnosis.internal.Source;
 import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.internal.Units;
-import org.jspecify.annotations.Nullable;
 
 /** The failures of one kind of command in a transcript, until a success ends them. */
 final class CommandFailure {
@@ -18,12 +18,14 @@ final class CommandFailure {
   /** A longer error is quoted only in the evidence. */
   private static final int MAX_TITLE_CHARS = 50;
 
+  private static final int MAX_SUCCESSES = 100;
+
   private final String file;
   private final CommandKind kind;
   private final Set<String> errors = new LinkedHashSet<>();
   private final Destination destination;
+  private final Set<Destination> successes = new HashSet<>();
   private long count;
-  private @Nullable Destination success;
 
   CommandFailure(String file, CommandKind kind, Destination destination) {
     this.destination = destination;
@@ -34,24 +36,27 @@ final class CommandFailure {
   /** Adds an error, which must be printable and free of secrets. */
   void add(String error) {
     count++;
+    successes.clear();
     if (errors.size() < MAX_ERRORS) {
       errors.add(error);
     }
   }
 
-  /** Records that a later command has succeeded. */
-  void end(Destination at) {
-    success = at;
+  /** Records that a later command of its kind has succeeded, in any cluster. */
+  void succeeded(Destination at) {
+    if (successes.size() < MAX_SUCCESSES) {
+      successes.add(at);
+    }
   }
 
   /** The IDs and addresses of its cluster. */
   Set<String> identifiers() {
-    return destination.identifiers();
+    return destination.cluster().identifiers();
   }
 
   Problem problem() {
-    // a member list after the success may have shown that it was in another cluster
-    boolean over = success != null && !success.isSeparateFrom(destination);
+    // a member list after the success may have shown which cluster that was
+    boolean over = successes.stream().anyMatch(destination::isReachedBy);
     // a check prints a line for each limit that it missed
     long times = kind == CommandKind.CHECK ? 1 : count;
     String sentence =

@@ -18,39 +18,46 @@ final class Destinations {
   private final ClusterLinks links;
 
   /** The cluster that was last seen at each {@link Context#destination}. */
-  private final Map<Object, Destination> seen = new HashMap<>();
+  private final Map<Object, ReachedCluster> seen = new HashMap<>();
 
   private Destination current;
 
-  Destinations(ClusterLinks links) {
+  /** Begins before the first command. */
+  Destinations(ClusterLinks links, Context start) {
     this.links = links;
-    this.current = new Destination(links, Set.of());
+    this.current = new Destination(new ReachedCluster(links, start), false);
+    seen.put(start.destination(), current.cluster());
   }
 
   /** Follows a new command. */
-  void enter(Context context) {
+  void enter(Context context, boolean stated) {
     current =
-        seen.computeIfAbsent(
-            context.destination(), first -> new Destination(links, Identifiers.of(context)));
+        new Destination(
+            seen.computeIfAbsent(
+                context.destination(), first -> new ReachedCluster(links, context)),
+            stated);
   }
 
   void row(Context context, Observation row) {
-    links.add(new Output(context, List.of(row)));
-    Set<String> identifiers = Identifiers.of(row);
-    if (Identifiers.of(context).isEmpty()
-        && links.areSeparate(current.identifiers(), identifiers)) {
-      current = new Destination(links, Set.of());
-      seen.put(context.destination(), current);
+    Output output = new Output(context, List.of(row));
+    Set<String> ids = links.add(output);
+    Set<String> clusterIds = Identifiers.clusterIds(output);
+    // no earlier output has the ID of an added member
+    Set<String> known = row instanceof Observation.Change ? Set.of() : ids;
+    if (current.cluster().isLeftFor(known, clusterIds)) {
+      current = new Destination(new ReachedCluster(links, context), current.stated());
+      seen.put(context.destination(), current.cluster());
     }
-    current.add(identifiers);
+    current.cluster().addIds(ids, clusterIds);
+    current.cluster().addAddresses(Identifiers.addresses(output));
   }
 
   Destination current() {
     return current;
   }
 
-  /** Whether the current command may be at this cluster. */
+  /** Whether a success of the current command counts at this destination. */
   boolean reaches(Destination other) {
-    return !other.isSeparateFrom(current);
+    return other.isReachedBy(current);
   }
 }

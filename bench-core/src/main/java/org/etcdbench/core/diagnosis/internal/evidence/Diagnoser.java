@@ -35,7 +35,6 @@ import org.etcdbench.core.diagnosis.internal.snapshot.SnapshotRules;
 import org.etcdbench.core.diagnosis.internal.status.ClusterRules;
 import org.etcdbench.core.diagnosis.internal.status.JudgedCluster;
 import org.etcdbench.core.fault.internal.HealthyCluster;
-import org.etcdbench.core.fault.internal.LoggedIds;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.time.Time;
@@ -166,7 +165,8 @@ public final class Diagnoser {
    */
   public ClusterDiagnosis finish(Optional<Duration> interval) {
     List<MetricsDump> dumps = collected.metrics().dumps();
-    ClusterRules status = new ClusterRules(collected.outputs().all(), dumps, interval, found);
+    ClusterRules status =
+        new ClusterRules(collected.outputs().all(), dumps, collected.logs().ids(), interval, found);
     if (history != null && !status.hasStatus() && found.quorum().isEmpty()) {
       HistoryRules.quorumAtEnd(history)
           .ifPresent(quorum -> quorum.report(Source.PROMETHEUS, found));
@@ -177,18 +177,20 @@ public final class Diagnoser {
         .limit(MAX_FAILURES)
         .forEach(found::add);
     collected.disks().check(found);
-    SnapshotRules.check(files.snapshots(), hasLiveMetrics && status.hasStatus(), found);
+    SnapshotRules.check(
+        files.snapshots(),
+        file -> hasLiveMetrics && status.isLive(file.origin().memberIds()),
+        found);
     files.reportUnreadable();
-    List<LoggedIds> loggedIds = collected.logs().ids();
-    List<JudgedCluster> ofLogs = status.ofLogs(loggedIds, found);
+    List<JudgedCluster> ofLogs = status.ofLogs(found);
+    Set<String> unlinked = status.unlinkedLogs();
+    HealthyCluster healthy =
+        ofLogs.stream()
+            .map(JudgedCluster::healthy)
+            .reduce(HealthyCluster::and)
+            .orElse(HealthyCluster.UNKNOWN);
     LogAnalysis logs =
-        collected
-            .logs()
-            .finish(
-                ofLogs.stream()
-                    .map(JudgedCluster::healthy)
-                    .reduce(HealthyCluster::and)
-                    .orElse(HealthyCluster.UNKNOWN));
+        collected.logs().finish(log -> unlinked.contains(log) ? HealthyCluster.UNKNOWN : healthy);
     Optional<Long> quotaBytes = quotaBytes(ofLogs);
     boolean hasStatus = status.hasStatus() || asked;
     reportNotLogged(logs, hasStatus || collected.outputs().hasAlarmList(), quotaBytes.isPresent());
@@ -202,12 +204,13 @@ public final class Diagnoser {
         found.problems(),
         found.facts(),
         found.gaps(),
-        status.separateClusters(loggedIds),
+        status.separateClusters(),
         found.quorum().orElse(null),
         quotaBytes.orElse(null),
         files.hasLogs() ? logs : null,
         logs.unusualWarnings(),
         !ofLogs.isEmpty() && ofLogs.stream().allMatch(JudgedCluster::recovered),
+        unlinked,
         history,
         files.snapshots());
   }

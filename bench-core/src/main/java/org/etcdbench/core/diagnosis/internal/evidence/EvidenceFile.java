@@ -188,7 +188,7 @@ final class EvidenceFile {
     }
     if (error.isPresent()) {
       if (lasting) {
-        markLog(retry ? errors.target().orElse(null) : null);
+        markLog(new LogLines(true, retry ? errors.target().orElse(null) : null));
       }
       log.withhold(error.get(), LogSigns.endsCommand(line));
     }
@@ -334,14 +334,14 @@ final class EvidenceFile {
       return;
     }
     if (own) {
-      markLog(null);
+      markLog(new LogLines(false, null));
     }
   }
 
-  private void markLog(@Nullable String target) throws EvidenceException {
+  private void markLog(LogLines lines) throws EvidenceException {
     if (!withinLog) {
       withinLog = true;
-      transcript.mark(new LogLines(target));
+      transcript.mark(lines);
     }
   }
 

@@ -232,14 +232,17 @@ final class FailedCommands {
 
   /** The rules for the status report what became of a request to a member. */
   private void end(Predicate<Key> ended) {
-    Predicate<Key> here =
-        key -> key.unreached().equals(ANY_ADDRESS) || destinations.reaches(key.destination());
-    for (Key key : standing.keySet().stream().filter(ended.and(here)).toList()) {
-      CommandFailure failure = Objects.requireNonNull(standing.remove(key));
-      failure.end(key.unreached().equals(ANY_ADDRESS) ? key.destination() : destinations.current());
-      replaced.accept(error -> !error.isLasting());
-      if (key.kind() == CommandKind.QUERY) {
-        all.remove(failure);
+    for (Key key : standing.keySet().stream().filter(ended).toList()) {
+      CommandFailure failure = Objects.requireNonNull(standing.get(key));
+      Destination at =
+          key.unreached().equals(ANY_ADDRESS) ? key.destination() : destinations.current();
+      failure.succeeded(at);
+      if (key.destination().isReachedBy(at)) {
+        standing.remove(key);
+        replaced.accept(error -> !error.isLasting());
+        if (key.kind() == CommandKind.QUERY) {
+          all.remove(failure);
+        }
       }
     }
     if (standing.keySet().stream().noneMatch(this::mayBeLogged)) {

@@ -196,6 +196,7 @@ final class MetricsText {
     MetricsDump dump = scrape.dump();
     return new MetricsDump(
         dump.memberId()
+            .filter(dump.identity()::equals)
             .map(id -> "member " + id)
             .orElse(dump.source() + " (" + String.join(", ", place(scrape)) + ")"),
         dump.values());

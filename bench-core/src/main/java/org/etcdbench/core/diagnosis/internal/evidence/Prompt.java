@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A command in a transcript.
@@ -55,6 +56,10 @@ record Prompt(String command, String shellHost, boolean prompted) {
           "-o",
           "--tail",
           "--since");
+
+  private static final Pattern SCOPE =
+      Pattern.compile(" (?:-n|--namespace|--context|--kubeconfig)[= ]++[\"']?([^\\s\"']++)");
+  private static final Pattern USE_CONTEXT = Pattern.compile("\\bconfig use-context (\\S++)");
 
   private static final Pattern URL_HOST =
       Pattern.compile("\\bcurl .*https?://([\\w.-]{1,253}:\\d{1,5})/");
@@ -128,6 +133,17 @@ record Prompt(String command, String shellHost, boolean prompted) {
   /** Where the command ran; empty if that is unknown. */
   String host() {
     return remote().orElse(REMOTE.matcher(command).find() ? "" : shellHost);
+  }
+
+  /** The Kubernetes contexts and namespaces that the command names for its pod. */
+  Stream<String> scopes() {
+    String beforeProgram = command.replaceFirst(" (?:--|\\|) .*", "");
+    return SCOPE.matcher(beforeProgram).results().map(option -> option.group(1));
+  }
+
+  /** The Kubernetes context that the command selects for later ones. */
+  Optional<String> selectedContext() {
+    return USE_CONTEXT.matcher(command).results().map(name -> name.group(1)).findFirst();
   }
 
   /** The file that the command prints, whose content is older than its place suggests. */

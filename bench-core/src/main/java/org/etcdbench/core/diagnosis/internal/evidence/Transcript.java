@@ -8,9 +8,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.etcdbench.core.diagnosis.internal.EvidenceException;
 import org.etcdbench.core.diagnosis.internal.MemberState;
 import org.etcdbench.core.diagnosis.internal.status.Addresses;
@@ -45,6 +48,8 @@ final class Transcript {
   private List<String> endpoints = List.of();
   private Prompt prompt = Prompt.NONE;
   private String host = "";
+  private String scope = "";
+  private Optional<String> kubeContext = Optional.empty();
   private int commands;
   private int actions;
   private int restores;
@@ -63,13 +68,12 @@ final class Transcript {
   /** Creates a transcript that tells {@code replaced} which earlier errors each output replaces. */
   Transcript(String file, Collected into, Consumer<Predicate<CommandError>> replaced) {
     this.outputs = into.outputs();
-    this.destinations = new Destinations(outputs.links());
+    this.file = file;
+    this.number = outputs.nextTranscript();
+    this.destinations = new Destinations(outputs.links(), context());
     this.replaced =
         errors -> replaced.accept(errors.and(one -> destinations.reaches(one.destination())));
     this.failures = new FailedCommands(file, into.failures(), destinations, this.replaced);
-    this.file = file;
-    this.number = outputs.nextTranscript();
-    destinations.enter(context());
   }
 
   String file() {
@@ -108,6 +112,13 @@ final class Transcript {
     exportedCertificate |= next.has("export ") && next.namesCertificate();
     prompt = next;
     host = next.host();
+    kubeContext = next.selectedContext().or(() -> kubeContext);
+    scope =
+        next.remote().isEmpty()
+            ? ""
+            : Stream.concat(kubeContext.stream(), next.scopes())
+                .sorted()
+                .collect(Collectors.joining(" "));
     logged = null;
     commands++;
     actions += next.isAction() || next.isRestore() ? 1 : 0;
@@ -118,7 +129,7 @@ final class Transcript {
     } else if (endpoints.isEmpty() && next.remote().isEmpty()) {
       endpoints = exportedEndpoints;
     }
-    destinations.enter(context());
+    destinations.enter(context(), next.isEtcdctl());
   }
 
   /** The cluster that the last command reached. */
@@ -138,7 +149,7 @@ final class Transcript {
 
   /** Takes the address in an error of a client, which shows endpoints that a command omits. */
   void loggedTarget(String address) {
-    destinations.current().add(Identifiers.ofAddress(address));
+    destinations.current().cluster().addAddresses(Identifiers.ofAddresses(Stream.of(address)));
   }
 
   /** Takes a line that is neither a command nor output. */
@@ -184,6 +195,7 @@ final class Transcript {
         actions,
         restores,
         host,
+        scope,
         endpoints,
         prompt.has("--cluster"),
         exportedCertificate || prompt.namesCertificate(),

@@ -3,6 +3,7 @@ package org.etcdbench.core.diagnosis.internal.snapshot;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import org.etcdbench.core.diagnosis.internal.Conclusions;
 import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.core.diagnosis.internal.Signal;
@@ -21,11 +22,13 @@ public final class SnapshotRules {
   /**
    * Adds the conclusions from the files.
    *
-   * @param outdated whether the members have reported their current alarms and sizes
+   * @param outdated whether a file's own cluster has reported its current alarms and sizes
    */
-  public static void check(List<Snapshot> snapshots, boolean outdated, Conclusions found) {
-    Conclusions ofState = outdated ? new Conclusions() : found;
+  public static void check(
+      List<Snapshot> snapshots, Predicate<Snapshot> outdated, Conclusions found) {
+    Conclusions past = new Conclusions();
     for (Snapshot snapshot : snapshots) {
+      Conclusions ofState = outdated.test(snapshot) ? past : found;
       snapshot.alarms().forEach(alarm -> ofState.add(alarm(snapshot, alarm)));
       new SpaceRules(Source.SNAPSHOT, ofState)
           .check(
@@ -38,9 +41,7 @@ public final class SnapshotRules {
         found.missing("the checksum of " + snapshot.file(), "Add --full, which takes longer.");
       }
     }
-    if (outdated) {
-      ofState.problems().forEach(found::earlier);
-    }
+    past.problems().forEach(found::earlier);
     compareData(snapshots, found);
   }
 

@@ -28,7 +28,11 @@ public final class Addresses {
 
   /** Whether the same text often stands for different members. */
   public static boolean isGeneric(String address) {
-    return LOCAL.matcher(plain(address)).matches() || REDACTED.matcher(address).find();
+    return isLocal(address) || REDACTED.matcher(address).find();
+  }
+
+  static boolean isLocal(String address) {
+    return LOCAL.matcher(plain(address)).matches();
   }
 
   /** Whether the text is a whole URL, without a placeholder or a part that was cut. */

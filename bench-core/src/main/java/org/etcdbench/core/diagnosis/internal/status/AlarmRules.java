@@ -59,6 +59,11 @@ public final class AlarmRules {
         || named(row).stream().anyMatch(alarm -> FAULTS.get(alarm.kind()) == fault);
   }
 
+  /** Whether an output without IDs raises an alarm, or lists the active ones. */
+  static boolean isAbout(Output output) {
+    return output.rows().stream().anyMatch(row -> row instanceof Alarms || !raised(row).isEmpty());
+  }
+
   /** Whether any output states the alarms. A status has done so since etcd 3.4. */
   boolean known() {
     return all.stream()
@@ -130,11 +135,11 @@ public final class AlarmRules {
     return anyActive;
   }
 
-  /** The latest observations of each type that show the absence of this alarm. */
+  /** The latest observations of each type and cluster ID that show the absence of this alarm. */
   private List<Seen<Observation>> clears(String kind, List<Seen<Observation>> raises) {
     Set<Integer> raising =
         raises.stream().map(one -> one.when().number()).collect(Collectors.toSet());
-    Map<Class<?>, List<Seen<Observation>>> byType =
+    Map<List<Object>, List<Seen<Observation>>> byType =
         all.stream()
             .filter(one -> !raising.contains(one.when().number()))
             .filter(
@@ -144,14 +149,17 @@ public final class AlarmRules {
                         : one.what() instanceof Alarms
                             || one.what() instanceof HealthPass
                             || statesAlarms(one.what()))
-            .collect(Collectors.groupingBy(one -> one.what().getClass()));
+            .collect(
+                Collectors.groupingBy(
+                    one -> List.of(one.what().getClass(), members.clusterAt(one))));
     return byType.values().stream().flatMap(same -> Timeline.latest(same).stream()).toList();
   }
 
   /** Before 3.5, etcdctl's health check ignores alarms, so it ends only one that it reported. */
-  private static boolean ends(Seen<Observation> clear, Seen<Observation> raise) {
+  private boolean ends(Seen<Observation> clear, Seen<Observation> raise) {
     return (!(clear.what() instanceof HealthPass) || raise.what() instanceof Failure)
-        && isBefore(raise, clear);
+        && isBefore(raise, clear)
+        && !Members.differ(members.clusterAt(raise), members.clusterAt(clear));
   }
 
   private static boolean isUnordered(Seen<Observation> clear, Seen<Observation> raise) {

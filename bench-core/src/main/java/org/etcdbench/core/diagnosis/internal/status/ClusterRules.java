@@ -1,10 +1,8 @@
 package org.etcdbench.core.diagnosis.internal.status;
 
-import static org.etcdbench.core.diagnosis.internal.status.ClusterAssignment.UNASSIGNED;
-
+import com.google.common.collect.Sets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -18,32 +16,26 @@ import java.util.stream.Stream;
 import org.etcdbench.core.diagnosis.internal.Conclusions;
 import org.etcdbench.core.diagnosis.internal.MetricRules;
 import org.etcdbench.core.diagnosis.internal.MetricsDump;
-import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.core.diagnosis.internal.SeparateCluster;
-import org.etcdbench.core.diagnosis.internal.status.Observation.Failure;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Page;
 import org.etcdbench.core.fault.internal.LoggedIds;
-import org.etcdbench.core.fault.internal.Severity;
 import org.etcdbench.core.internal.Words;
 
-/**
- * Judges the outputs and metrics of each cluster by themselves. Outputs that may or may not be from
- * the only cluster are judged both ways, and the worse reading stands.
- */
+/** Judges the outputs and metrics of each cluster by themselves. */
 public final class ClusterRules {
   private final List<Output> outputs;
   private final List<MetricsDump> dumps;
+  private final List<LoggedIds> logs;
   private final Optional<Duration> interval;
   private final ClusterAssignment assignment;
+  private final LogOrigins origins;
+  private final ClusterReadings readings;
 
-  /** Each group of {@link #assignment} by itself; empty if there is only one. */
-  private final Map<String, JudgedCluster> separate = new LinkedHashMap<>();
+  /** The conclusions from each set of groups that is judged together. */
+  private final Map<Set<String>, JudgedCluster> parts = new LinkedHashMap<>();
 
-  /** The reading that stands: the groups, or all evidence as one cluster. */
-  private final List<JudgedCluster> all = new ArrayList<>();
-
-  /** The names of the clusters by group; empty if all evidence is one. */
-  private final Map<String, String> names = new LinkedHashMap<>();
+  /** The names of the parts that are clusters; empty if all evidence is one. */
+  private final Map<Set<String>, String> names = new LinkedHashMap<>();
 
   /**
    * Judges the evidence, and adds the conclusions.
@@ -54,132 +46,122 @@ public final class ClusterRules {
   public ClusterRules(
       List<Output> outputs,
       List<MetricsDump> dumps,
+      List<LoggedIds> logs,
       Optional<Duration> interval,
       Conclusions found) {
     this.outputs = outputs;
     this.dumps = dumps;
+    this.logs = logs;
     this.interval = interval;
     this.assignment = new ClusterAssignment(outputs);
-    if (assignment.groups().size() > 1) {
-      assignment.groups().forEach(group -> separate.put(group, judge(assignment.outputsOf(group))));
-    }
-    if (separate.isEmpty() || (clusters().count() == 1 && isOneCluster())) {
-      all.add(JudgedCluster.of(outputs, dumps, interval, found));
+    this.origins = new LogOrigins(logs, outputs, assignment);
+    this.readings = new ClusterReadings(assignment, this::judge);
+    List<Set<String>> separate = readings.parts();
+    if (separate.size() < 2) {
+      parts.put(Set.copyOf(assignment.groups()), JudgedCluster.of(outputs, dumps, interval, found));
     } else {
-      all.addAll(separate.values());
+      separate.forEach(part -> parts.put(part, readings.judged(part)));
       report(found);
     }
   }
 
   private JudgedCluster judge(List<Output> own) {
-    Set<String> ids = pageIds(own);
+    Set<String> pages = pages(own);
     List<MetricsDump> ownDumps =
-        dumps.stream().filter(dump -> dump.memberId().filter(ids::contains).isPresent()).toList();
+        dumps.stream().filter(dump -> pages.contains(dump.identity())).toList();
     return JudgedCluster.of(own, ownDumps, interval, new Conclusions());
   }
 
-  private static Set<String> pageIds(List<Output> outputs) {
+  private static Set<String> pages(List<Output> outputs) {
     return outputs.stream()
         .flatMap(one -> one.rows(Page.class))
-        .map(Page::id)
+        .map(page -> page.dump().identity())
         .collect(Collectors.toSet());
   }
 
-  private Stream<String> clusters() {
-    return separate.keySet().stream().filter(group -> !group.equals(UNASSIGNED));
-  }
-
-  /** Whether counting the unassigned outputs for the only cluster hides no problem. */
-  private boolean isOneCluster() {
-    List<Observation> rows =
-        assignment.unassigned().stream().flatMap(one -> one.rows().stream()).toList();
-    // alone, two members that are down would look like a cluster that serves nothing
-    if (rows.stream().allMatch(Failure.class::isInstance)
-        && rows.stream().map(Identifiers::of).distinct().count() < ClusterLinks.MIN_MEMBERS) {
-      return true;
-    }
-    JudgedCluster one = judge(outputs);
-    List<Problem> together = one.serious();
-    List<Problem> apart =
-        separate.values().stream().flatMap(each -> each.serious().stream()).toList();
-    JudgedCluster others = judged(UNASSIGNED);
-    boolean dismissesMember =
-        !others.serious().isEmpty()
-            && !one.rules().memberIds().containsAll(others.rules().memberIds());
-    return worst(together).compareTo(worst(apart)) < 0
-        || (!dismissesMember
-            && apart.stream()
-                .allMatch(own -> together.stream().anyMatch(other -> covers(other, own))));
-  }
-
-  private static Severity worst(List<Problem> problems) {
-    return problems.stream()
-        .map(Problem::severity)
-        .min(Comparator.naturalOrder())
-        .orElse(Severity.NOTE);
-  }
-
-  private static boolean covers(Problem problem, Problem other) {
-    return problem.fault() == other.fault() && problem.severity().compareTo(other.severity()) <= 0;
+  private boolean isCluster(Set<String> part) {
+    return part.stream().anyMatch(assignment::isCluster);
   }
 
   private void report(Conclusions found) {
-    clusters().forEach(group -> names.put(group, nameOf(group)));
-    separate.forEach(
-        (group, one) -> found.include(Optional.ofNullable(names.get(group)), one.found()));
-    found.weakestQuorum(clusters().map(group -> judged(group).found().quorum()).toList());
-    Set<String> named = pageIds(outputs);
+    parts.keySet().stream().filter(this::isCluster).forEach(part -> names.put(part, nameOf(part)));
+    parts.forEach((part, one) -> found.include(Optional.ofNullable(names.get(part)), one.found()));
+    found.weakestQuorum(names.keySet().stream().map(one -> judged(one).found().quorum()).toList());
+    Set<String> named = pages(outputs);
     MetricRules.check(
-        dumps.stream().filter(dump -> dump.memberId().filter(named::contains).isEmpty()).toList(),
+        dumps.stream().filter(dump -> !named.contains(dump.identity())).toList(),
         interval,
         dump -> false,
         found);
     if (names.size() > 1) {
       found.missing(
-          "whether the logs and metrics cover each cluster", "Diagnose each cluster by itself.");
+          "whether the logs and metrics cover each cluster",
+          "Diagnose each cluster by itself. If one replaced another, pass only the output since then.");
     }
     List<String> others =
-        separate.containsKey(UNASSIGNED) ? judged(UNASSIGNED).rules().memberNames() : List.of();
+        parts.keySet().stream()
+            .filter(part -> !isCluster(part))
+            .flatMap(part -> judged(part).rules().memberNames().stream())
+            .distinct()
+            .toList();
     if (!others.isEmpty()) {
       found.missing(
-          "the cluster of " + Words.list(others) + ", which no member list or status table has",
+          "the cluster of " + Words.list(others) + ", which no ID links to the other outputs",
           "Add its member list. If it has left, pass only the output since then.");
     }
   }
 
-  private JudgedCluster judged(String group) {
-    return Objects.requireNonNull(separate.get(group));
+  private JudgedCluster judged(Set<String> part) {
+    return Objects.requireNonNull(parts.get(part));
   }
 
-  /** The members of two clusters may have the same names, but not the same IDs. */
-  private String nameOf(String group) {
-    Set<String> taken = new HashSet<>();
-    clusters()
-        .filter(other -> !other.equals(group))
-        .forEach(other -> taken.addAll(judged(other).rules().memberNames()));
-    StatusRules rules = judged(group).rules();
-    return Stream.concat(
-            rules.memberNames().stream(), rules.memberIds().stream().map(id -> "member " + id))
+  /** The members of two clusters may have the same names and addresses, or the same default ID. */
+  private String nameOf(Set<String> part) {
+    Set<String> taken =
+        parts.keySet().stream()
+            .filter(other -> isCluster(other) && !other.equals(part))
+            .flatMap(this::possibleNames)
+            .collect(Collectors.toSet());
+    return possibleNames(part)
         .filter(name -> !taken.contains(name))
         .findFirst()
-        .orElse(group);
+        .orElse(possibleNames(part).findFirst().orElse("output") + " #" + (names.size() + 1));
+  }
+
+  private Stream<String> possibleNames(Set<String> part) {
+    StatusRules rules = judged(part).rules();
+    return Stream.of(
+            rules.memberNames().stream(),
+            rules.memberIds().stream().map(id -> "member " + id),
+            rules.memberAddresses().stream())
+        .flatMap(each -> each);
   }
 
   /** Whether any member's status is known. */
   public boolean hasStatus() {
-    return all.stream().anyMatch(one -> one.rules().hasStatus());
+    return parts.values().stream().anyMatch(one -> one.rules().hasStatus());
+  }
+
+  /** Whether a running member has one of these IDs, and that is no default ID. */
+  public boolean isLive(Set<String> memberIds) {
+    Set<String> live = assignment.groupsOf(Set.of(ClusterLinks.LIVE));
+    return !Collections.disjoint(live, assignment.groupsOf(Identifiers.ofIds(memberIds.stream())));
   }
 
   /** The names of the clusters that have these identifiers; empty unless there are several. */
   public List<String> namesOf(Set<String> identifiers) {
-    return assignment.groupsOf(identifiers).stream()
-        .flatMap(group -> Stream.ofNullable(names.get(group)))
+    return partsWith(assignment.groupsOf(identifiers))
+        .flatMap(part -> Stream.ofNullable(names.get(part)))
         .sorted()
         .toList();
   }
 
+  private Stream<Set<String>> partsWith(Set<String> groups) {
+    return parts.keySet().stream().filter(part -> !Collections.disjoint(part, groups));
+  }
+
   /** The clusters; empty if all evidence was judged as one. */
-  public List<SeparateCluster> separateClusters(List<LoggedIds> logs) {
+  public List<SeparateCluster> separateClusters() {
     return names.entrySet().stream()
         .map(
             one ->
@@ -187,7 +169,11 @@ public final class ClusterRules {
                     one.getValue(),
                     judged(one.getKey()).rules().memberNames(),
                     logs.stream()
-                        .filter(log -> assignment.groupsOf(log).equals(Set.of(one.getKey())))
+                        .filter(
+                            log ->
+                                partsWith(origins.groupsOf(log))
+                                    .toList()
+                                    .equals(List.of(one.getKey())))
                         .map(LoggedIds::name)
                         .toList(),
                     judged(one.getKey()).found().quorum().orElse(null)))
@@ -195,25 +181,60 @@ public final class ClusterRules {
   }
 
   /**
-   * The clusters whose state can end the faults of these logs. There are none if a log is from a
-   * member or a client that no cluster has.
+   * The names of the logs that no output is known to share a cluster with, so that none ends their
+   * faults. Of several files of one member, those without an ID follow the others.
    */
-  public List<JudgedCluster> ofLogs(List<LoggedIds> logs, Conclusions found) {
-    List<String> foreign = assignment.foreignLogs(logs);
-    if (!foreign.isEmpty()) {
+  public Set<String> unlinkedLogs() {
+    Set<String> linked = new HashSet<>();
+    logs.stream()
+        .filter(log -> !origins.groupsOf(log).isEmpty())
+        .forEach(log -> linked.add(log.name()));
+    return logs.stream()
+        .filter(log -> origins.groupsOf(log).isEmpty())
+        .filter(log -> !log.own().isEmpty() || !linked.contains(log.name()))
+        .map(LoggedIds::name)
+        .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+
+  /**
+   * The clusters whose state can end the faults of the other logs, and the errors of clients. There
+   * are none if such an error is from a cluster that no output has.
+   */
+  public List<JudgedCluster> ofLogs(Conclusions found) {
+    List<String> errors = unlinkedErrors();
+    Set<String> unlinked = unlinkedLogs();
+    if (hasStatus() && !(unlinked.isEmpty() && errors.isEmpty())) {
       found.missing(
-          "the cluster of " + Words.list(foreign) + ", whose IDs or addresses no other output has",
-          "Add the member list and the status of that cluster.");
+          "the cluster of "
+              + Words.list(Stream.concat(unlinked.stream(), errors.stream()).toList())
+              + ", whose ID, name or address no other output has",
+          "Add the member list and the status of that cluster, and a log's first lines.");
+    }
+    if (!errors.isEmpty()) {
       return List.of();
     }
-    Set<String> groups = new LinkedHashSet<>();
-    logs.forEach(log -> groups.addAll(assignment.groupsOf(log)));
-    if (names.isEmpty() && (separate.isEmpty() || !groups.contains(UNASSIGNED))) {
-      return all;
-    }
-    // a log without IDs may be from any cluster
-    return logs.isEmpty() || logs.stream().anyMatch(log -> assignment.groupsOf(log).isEmpty())
-        ? List.copyOf(separate.values())
-        : groups.stream().map(this::judged).toList();
+    Set<String> groups = new HashSet<>();
+    logs.forEach(log -> groups.addAll(origins.groupsOf(log)));
+    return groups.isEmpty()
+        ? List.copyOf(parts.values())
+        : groups.stream().map(this::ofLog).distinct().toList();
+  }
+
+  /** Outputs that are only judged with a cluster do not make their logs the cluster's. */
+  private JudgedCluster ofLog(String group) {
+    Set<String> part = partsWith(Set.of(group)).findFirst().orElseThrow();
+    return assignment.isCluster(group) || !isCluster(part)
+        ? judged(part)
+        : readings.judged(Set.copyOf(Sets.filter(part, one -> !assignment.isCluster(one))));
+  }
+
+  private List<String> unlinkedErrors() {
+    return assignment.groups().stream()
+        .map(assignment::ownOutputs)
+        .filter(own -> own.stream().allMatch(LogOrigins::isMark))
+        .flatMap(List::stream)
+        .map(mark -> "an error in " + mark.context().file())
+        .distinct()
+        .toList();
   }
 }

@@ -2,6 +2,7 @@ package org.etcdbench.core.diagnosis.internal.status;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param actions counts those that may have changed the cluster, such as a restart
  * @param restores counts those that reset terms and indexes, such as restoring a snapshot
  * @param host the pod or host that ran the command; empty if the prompt does not show it
+ * @param scope the Kubernetes context and namespace of that pod; empty if the command shows neither
  * @param endpoints those of the command or of an earlier {@code export}; empty if none is shown
  * @param allMembers whether the command had {@code --cluster}
  * @param certificates whether the command or an earlier {@code export} names a certificate
@@ -25,18 +27,29 @@ public record Context(
     int actions,
     int restores,
     String host,
+    String scope,
     List<String> endpoints,
     boolean allMembers,
     boolean certificates,
     @Nullable Instant at) {
   /** The context of what is read from running members, and so is later than any file. */
   public static Context live(Instant now) {
-    return new Context("", -1, 0, 0, 0, "", List.of(), false, false, now);
+    return new Context("", -1, 0, 0, 0, "", "", List.of(), false, false, now);
   }
 
   /** A value that is equal for the commands of a transcript that were sent to the same place. */
   public Object destination() {
-    return List.of(transcript, host, endpoints);
+    return List.of(transcript, host, scope, asksLocalMember() ? List.of() : endpoints);
+  }
+
+  /** Whether the command went to etcdctl's default endpoint. */
+  public boolean asksLocalMember() {
+    return endpoints.stream().allMatch(Addresses::isLocal);
+  }
+
+  /** Whether a pod of this name may be the one that was seen in these scopes. */
+  public boolean mayBeIn(Set<String> scopes) {
+    return scope.isEmpty() || scopes.isEmpty() || scopes.contains(scope);
   }
 
   boolean isLive() {

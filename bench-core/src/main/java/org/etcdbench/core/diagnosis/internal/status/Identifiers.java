@@ -3,83 +3,117 @@ package org.etcdbench.core.diagnosis.internal.status;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.diagnosis.internal.status.Observation.AtAddress;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Change;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Listed;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Page;
+import org.etcdbench.core.fault.internal.DefaultIds;
+import org.jspecify.annotations.Nullable;
 
-/** Finds the IDs and addresses that two clusters do not share. */
+/**
+ * Finds the IDs and addresses by which outputs are assigned to clusters. An ID belongs to one
+ * cluster, whereas an address may be that of another in each network.
+ */
 public final class Identifiers {
-  /** Running members are asked as one cluster, and are named instead of addressed. */
-  private static final String LIVE = "live";
-
   private static final Pattern HOST_AND_PORT = Pattern.compile("[\\w.:\\[\\]-]++(?<=\\d)/?");
 
   /** The default peer URL, which members of any cluster may have. */
-  private static final String LOCAL_PEER = "localhost:2380";
+  private static final Pattern LOCAL_PEER =
+      Pattern.compile(
+          "(?:localhost|127\\.0\\.0\\.1|\\[::1\\]):2380|(?:0\\.0\\.0\\.0|\\[::\\]):\\d+");
 
   private Identifiers() {}
 
-  static Set<String> of(Output output) {
-    Set<String> all = new LinkedHashSet<>();
-    output.rows().forEach(row -> all.addAll(of(row)));
-    if (output.context().isLive()) {
-      all.add(LIVE);
-    }
-    return all;
+  /** The IDs of members and of clusters, without etcd's default ones. */
+  static Set<String> ids(Output output) {
+    return ofIds(output.rows().stream().flatMap(Identifiers::allIds));
   }
 
-  public static Set<String> of(Observation row) {
-    Set<String> all = new LinkedHashSet<>();
-    Stream.concat(Members.idOf(row).stream(), otherIds(row)).forEach(id -> all.add(ofId(id)));
-    if (row instanceof AtAddress asked) {
-      all.addAll(ofAddresses(Stream.of(asked.address())));
-    } else if (row instanceof Listed listed) {
-      all.addAll(ofAddresses(listed.entry().clientUrls().stream()));
-      all.addAll(ofAddresses(listed.entry().peerUrls().stream()));
-    } else if (row instanceof Observation.LogLines lines) {
-      all.addAll(ofAddresses(Stream.ofNullable(lines.target())));
-    }
-    return all;
+  static boolean hasDefaultId(Output output) {
+    return output.rows().stream().flatMap(Identifiers::allIds).anyMatch(DefaultIds::include);
+  }
+
+  public static Set<String> clusterIds(Output output) {
+    return output.rows().stream()
+        .flatMap(row -> Stream.ofNullable(clusterOf(row)))
+        .map(Addresses::key)
+        .collect(Collectors.toSet());
+  }
+
+  public static Set<String> addresses(Output output) {
+    return ofAddresses(output.rows().stream().flatMap(Identifiers::allAddresses));
   }
 
   /** The addresses to which a command was sent. */
-  public static Set<String> of(Context context) {
+  public static Set<String> addresses(Context context) {
     return ofAddresses(
         context.endpoints().stream()
             .map(Addresses::plain)
             .filter(text -> text.contains(":") && HOST_AND_PORT.matcher(text).matches()));
   }
 
-  /** Empty if the address may be that of any member. */
-  public static Set<String> ofAddress(String address) {
-    return ofAddresses(Stream.of(address));
+  /** The names of the listed members, and of their pods. */
+  static Set<String> names(Output output) {
+    return output
+        .rows(Listed.class)
+        .map(row -> row.entry().name())
+        .filter(name -> !name.isEmpty())
+        // the name of a static pod is that of its node with a prefix
+        .flatMap(name -> Stream.of(ofName(name), ofName("etcd-" + name)))
+        .collect(Collectors.toSet());
   }
 
-  /** Takes the ID of a member or of a cluster. Both are hashes, so they do not coincide. */
-  static String ofId(String id) {
-    return "id " + Addresses.key(id);
+  /** Takes the name of a member, a pod or a host. */
+  public static String ofName(String name) {
+    return "name " + name;
   }
 
-  private static Stream<String> otherIds(Observation row) {
-    if (row instanceof Listed listed) {
-      return Stream.ofNullable(listed.clusterId());
-    } else if (row instanceof Change change) {
-      return Stream.ofNullable(change.clusterId());
-    } else if (row instanceof Page page) {
-      return page.dump().activePeers().keySet().stream();
-    }
-    return Stream.concat(Stream.ofNullable(Members.clusterOf(row)), AlarmRules.memberIds(row));
+  /** Takes the IDs of members or of clusters. Both are hashes, so they do not coincide. */
+  static Set<String> ofIds(Stream<String> ids) {
+    return ids.filter(id -> !DefaultIds.include(id))
+        .map(id -> "id " + Addresses.key(id))
+        .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
-  private static Set<String> ofAddresses(Stream<String> addresses) {
-    Set<String> all = new LinkedHashSet<>();
-    addresses
+  /** Omits the addresses that may be those of any member. */
+  public static Set<String> ofAddresses(Stream<String> addresses) {
+    return addresses
         .filter(address -> !address.isEmpty() && !Addresses.isGeneric(address))
         .map(address -> Addresses.plain(address).replaceFirst("/$", ""))
-        .filter(address -> !address.equals(LOCAL_PEER))
-        .forEach(address -> all.add("address " + address));
-    return all;
+        .filter(address -> !LOCAL_PEER.matcher(address).matches())
+        .map(address -> "address " + address)
+        .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+
+  private static Stream<String> allIds(Observation row) {
+    return Stream.of(
+            Members.idOf(row).stream(),
+            Stream.ofNullable(clusterOf(row)),
+            AlarmRules.memberIds(row),
+            row instanceof Page page
+                ? page.dump().activePeers().keySet().stream()
+                : Stream.<String>empty())
+        .flatMap(ids -> ids);
+  }
+
+  private static @Nullable String clusterOf(Observation row) {
+    if (row instanceof Listed listed) {
+      return listed.clusterId();
+    }
+    return row instanceof Change change ? change.clusterId() : Members.clusterOf(row);
+  }
+
+  private static Stream<String> allAddresses(Observation row) {
+    if (row instanceof AtAddress asked) {
+      return Stream.of(asked.address());
+    } else if (row instanceof Listed listed) {
+      return Stream.concat(
+          listed.entry().clientUrls().stream(), listed.entry().peerUrls().stream());
+    }
+    return row instanceof Observation.LogLines lines
+        ? Stream.ofNullable(lines.target())
+        : Stream.empty();
   }
 }

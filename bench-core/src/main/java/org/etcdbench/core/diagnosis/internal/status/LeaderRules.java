@@ -12,6 +12,7 @@ import org.etcdbench.core.diagnosis.internal.Signal;
 import org.etcdbench.core.diagnosis.internal.Source;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Status;
 import org.etcdbench.core.diagnosis.internal.status.Timeline.Seen;
+import org.etcdbench.core.fault.internal.DefaultIds;
 import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.fault.internal.Severity;
 
@@ -91,7 +92,8 @@ final class LeaderRules {
       return true;
     }
     boolean oneCluster =
-        older.member().clusterId().isPresent() && newer.member().clusterId().isPresent();
+        older.member().clusterId().filter(id -> !DefaultIds.include(id)).isPresent()
+            && newer.member().clusterId().isPresent();
     if (oneCluster || sawBoth(older, newer)) {
       return false;
     }

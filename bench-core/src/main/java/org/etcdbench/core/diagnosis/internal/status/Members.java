@@ -87,7 +87,42 @@ final class Members {
     String address = Addresses.plain(other.address());
     return !isShared(address)
         && holders.containsEntry(List.of(address), member)
-        && !of(other).equals(member);
+        && !of(other).equals(member)
+        && mayReplace(of(other), member);
+  }
+
+  /**
+   * Whether news of one member can show that another has gone. It cannot if that had another
+   * cluster ID, unless as a stray among the members of this cluster.
+   */
+  boolean mayReplace(Member witness, Member member) {
+    if (!differ(witness.clusterId(), member.clusterId())) {
+      return true;
+    }
+    String own = Addresses.key(member.clusterId().orElseThrow());
+    List<Output> outputs =
+        member.all(Observation.class).stream()
+            .map(one -> one.when().output())
+            .filter(output -> Identifiers.clusterIds(output).contains(own))
+            .toList();
+    return outputs.stream()
+            .noneMatch(one -> one.rows().size() > 1 || ClusterLinks.showsCluster(one))
+        || outputs.stream().anyMatch(output -> Identifiers.clusterIds(output).size() > 1);
+  }
+
+  /** The cluster ID of the member that answered; empty if no output states it. */
+  Optional<String> clusterAt(Seen<Observation> one) {
+    Observation row = one.what();
+    if (idOf(row).isPresent()) {
+      return of(row).clusterId();
+    }
+    return row instanceof AtAddress asked
+        ? only(Addresses.plain(asked.address())).flatMap(Member::clusterId)
+        : Optional.empty();
+  }
+
+  static boolean differ(Optional<String> clusterId, Optional<String> other) {
+    return clusterId.isPresent() && other.isPresent() && !clusterId.equals(other);
   }
 
   static Optional<String> idOf(Observation row) {

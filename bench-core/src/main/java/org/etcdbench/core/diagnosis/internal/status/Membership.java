@@ -103,7 +103,13 @@ final class Membership {
   /** The outputs that show a cluster without this member. */
   private Stream<Moment> departures(Member member, List<Moment> statuses, Members members) {
     return Stream.concat(
-        latestLists.stream().filter(list -> !listed.containsKey(member)),
+        latestLists.stream()
+            .filter(list -> !listed.containsKey(member))
+            .filter(
+                list ->
+                    list.output()
+                        .rows(Listed.class)
+                        .allMatch(row -> members.mayReplace(members.of(row), member))),
         statuses.stream()
             .filter(
                 status ->

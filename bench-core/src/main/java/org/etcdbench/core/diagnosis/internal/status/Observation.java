@@ -102,5 +102,5 @@ public sealed interface Observation {
    *
    * @param target the endpoint that the client's error names; otherwise null
    */
-  record LogLines(@Nullable String target) implements Observation {}
+  record LogLines(boolean ofClient, @Nullable String target) implements Observation {}
 }

@@ -84,6 +84,10 @@ public final class StatusRules {
     return current.stream().flatMap(one -> one.member().id().stream()).toList();
   }
 
+  List<String> memberAddresses() {
+    return current.stream().map(MemberCondition::name).toList();
+  }
+
   /** Whether a later status of its member, or its removal, has made a dump's gauges history. */
   boolean isOutdated(MetricsDump dump) {
     for (Member member : members.all()) {

@@ -147,7 +147,7 @@ class TranscriptsTest {
           """
           a:2379 is unhealthy: timeout => a:2379 is healthy: took = 1ms => member-down
           a:2379 is healthy: took = 3.5s => a:2379 is healthy: took = 1ms => slow-requests
-          memberID:7 alarm:NOSPACE => $ etcdctl alarm list => quota
+          a:2379, a1, 3.5.30, 9 MB, true, false, 4, 9, 9, alarm:NOSPACE => $ etcdctl --endpoints a:2379 alarm list => quota
           a:2379, a1, 3.5.30, 2.0 GB, true, false, 4, 9, 9, => a:2379, a1, 3.5.30, 9 MB, true, false, 4, 9, 9, => near-quota
           """)
   void theWorseStateStandsUnlessPlaceOrTimeShowsThatItEnded(String bad, String good, String code)
@@ -341,7 +341,7 @@ class TranscriptsTest {
   }
 
   private static String hash(int id, int revision, int hash) {
-    return "[{\"Endpoint\":\"m%s:2379\",\"HashKV\":{\"header\":{\"member_id\":%1$s,\"revision\":%s},\"hash\":%s}}]\n"
+    return "[{\"Endpoint\":\"m%s:2379\",\"HashKV\":{\"header\":{\"cluster_id\":99,\"member_id\":%1$s,\"revision\":%s},\"hash\":%s}}]\n"
         .formatted(id, revision, hash);
   }
 

@@ -26,7 +26,7 @@ class SnapshotRulesTest {
 
     SnapshotRules.check(
         List.of(SnapshotSamples.of(liveMb, historyMb, 1_000_000, freeMb * 1_000_000)),
-        outdated,
+        file -> outdated,
         found);
 
     assertThat(found.problems().stream().map(Problem::code).collect(Collectors.joining()))
