@@ -166,6 +166,17 @@ class DiagnoseGoodNewsTest {
   }
 
   @Test
+  void aPodOfAnotherKubernetesContextIsAnotherPod() throws IOException {
+    String full = inPod("db", "endpoint status --cluster") + withAlarm(MAIN.status());
+    String none = inPod("db", "alarm list");
+
+    assertThat(serious(full + "$ kubectl config use-context staging\n" + none))
+        .isEqualTo("critical quota");
+    assertThat(serious(full + none.replace("exec", "--context=staging exec")))
+        .isEqualTo("critical quota");
+  }
+
+  @Test
   void oneMemberWithDefaultIdsRecoversInItsOwnTranscript() throws IOException {
     String list =
         "$ etcdctl member list\n%s, started, default, http://localhost:2380, http://localhost:2379, false\n"

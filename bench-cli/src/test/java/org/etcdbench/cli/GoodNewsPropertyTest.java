@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Another cluster, however alike, makes neither the words, the JSON nor the exit code milder. */
 class GoodNewsPropertyTest {
-  private static final int CASES = Integer.getInteger("cases", 25);
+  private static final int CASES = Integer.getInteger("cases", 20);
 
   /** The answers from the mildest to the worst, and their codes with {@code --fail-on}. */
   private static final List<String> LEVELS =

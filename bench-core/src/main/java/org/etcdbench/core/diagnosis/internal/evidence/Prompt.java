@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -57,6 +58,7 @@ record Prompt(String command, String shellHost, boolean prompted) {
           "--tail",
           "--since");
 
+  private static final Pattern KUBECTL = Pattern.compile("\\b(?:kubectl|k|oc) ");
   private static final Pattern SCOPE =
       Pattern.compile(" (?:-n|--namespace|--context|--kubeconfig)[= ]++[\"']?([^\\s\"']++)");
   private static final Pattern USE_CONTEXT = Pattern.compile("\\bconfig use-context (\\S++)");
@@ -135,10 +137,20 @@ record Prompt(String command, String shellHost, boolean prompted) {
     return remote().orElse(REMOTE.matcher(command).find() ? "" : shellHost);
   }
 
-  /** The Kubernetes contexts and namespaces that the command names for its pod. */
-  Stream<String> scopes() {
+  /**
+   * The Kubernetes context and namespace of the command's pod; empty if it shows neither.
+   *
+   * @param selected the context that an earlier command selected
+   */
+  String scope(Optional<String> selected) {
     String beforeProgram = command.replaceFirst(" (?:--|\\|) .*", "");
-    return SCOPE.matcher(beforeProgram).results().map(option -> option.group(1));
+    if (!KUBECTL.matcher(beforeProgram).find() || remote().isEmpty()) {
+      return "";
+    }
+    return Stream.concat(
+            selected.stream(), SCOPE.matcher(beforeProgram).results().map(one -> one.group(1)))
+        .sorted()
+        .collect(Collectors.joining(" "));
   }
 
   /** The Kubernetes context that the command selects for later ones. */

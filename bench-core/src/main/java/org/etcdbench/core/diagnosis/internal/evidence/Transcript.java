@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.diagnosis.internal.EvidenceException;
 import org.etcdbench.core.diagnosis.internal.MemberState;
@@ -113,12 +112,7 @@ final class Transcript {
     prompt = next;
     host = next.host();
     kubeContext = next.selectedContext().or(() -> kubeContext);
-    scope =
-        next.remote().isEmpty()
-            ? ""
-            : Stream.concat(kubeContext.stream(), next.scopes())
-                .sorted()
-                .collect(Collectors.joining(" "));
+    scope = next.scope(kubeContext);
     logged = null;
     commands++;
     actions += next.isAction() || next.isRestore() ? 1 : 0;
