@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A command in a transcript.
@@ -55,6 +57,11 @@ record Prompt(String command, String shellHost, boolean prompted) {
           "-o",
           "--tail",
           "--since");
+
+  private static final Pattern KUBECTL = Pattern.compile("\\b(?:kubectl|k|oc) ");
+  private static final Pattern SCOPE =
+      Pattern.compile(" (?:-n|--namespace|--context|--kubeconfig)[= ]++[\"']?([^\\s\"']++)");
+  private static final Pattern USE_CONTEXT = Pattern.compile("\\bconfig use-context (\\S++)");
 
   private static final Pattern URL_HOST =
       Pattern.compile("\\bcurl .*https?://([\\w.-]{1,253}:\\d{1,5})/");
@@ -128,6 +135,27 @@ record Prompt(String command, String shellHost, boolean prompted) {
   /** Where the command ran; empty if that is unknown. */
   String host() {
     return remote().orElse(REMOTE.matcher(command).find() ? "" : shellHost);
+  }
+
+  /**
+   * The Kubernetes context and namespace of the command's pod; empty if it shows neither.
+   *
+   * @param selected the context that an earlier command selected
+   */
+  String scope(Optional<String> selected) {
+    String beforeProgram = command.replaceFirst(" (?:--|\\|) .*", "");
+    if (!KUBECTL.matcher(beforeProgram).find() || remote().isEmpty()) {
+      return "";
+    }
+    return Stream.concat(
+            selected.stream(), SCOPE.matcher(beforeProgram).results().map(one -> one.group(1)))
+        .sorted()
+        .collect(Collectors.joining(" "));
+  }
+
+  /** The Kubernetes context that the command selects for later ones. */
+  Optional<String> selectedContext() {
+    return USE_CONTEXT.matcher(command).results().map(name -> name.group(1)).findFirst();
   }
 
   /** The file that the command prints, whose content is older than its place suggests. */

@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.etcdbench.core.diagnosis.internal.EvidenceException;
 import org.etcdbench.core.diagnosis.internal.MemberState;
 import org.etcdbench.core.diagnosis.internal.status.Addresses;
@@ -45,6 +47,8 @@ final class Transcript {
   private List<String> endpoints = List.of();
   private Prompt prompt = Prompt.NONE;
   private String host = "";
+  private String scope = "";
+  private Optional<String> kubeContext = Optional.empty();
   private int commands;
   private int actions;
   private int restores;
@@ -63,13 +67,12 @@ final class Transcript {
   /** Creates a transcript that tells {@code replaced} which earlier errors each output replaces. */
   Transcript(String file, Collected into, Consumer<Predicate<CommandError>> replaced) {
     this.outputs = into.outputs();
-    this.destinations = new Destinations(outputs.links());
+    this.file = file;
+    this.number = outputs.nextTranscript();
+    this.destinations = new Destinations(outputs.links(), context());
     this.replaced =
         errors -> replaced.accept(errors.and(one -> destinations.reaches(one.destination())));
     this.failures = new FailedCommands(file, into.failures(), destinations, this.replaced);
-    this.file = file;
-    this.number = outputs.nextTranscript();
-    destinations.enter(context());
   }
 
   String file() {
@@ -108,6 +111,8 @@ final class Transcript {
     exportedCertificate |= next.has("export ") && next.namesCertificate();
     prompt = next;
     host = next.host();
+    kubeContext = next.selectedContext().or(() -> kubeContext);
+    scope = next.scope(kubeContext);
     logged = null;
     commands++;
     actions += next.isAction() || next.isRestore() ? 1 : 0;
@@ -118,7 +123,7 @@ final class Transcript {
     } else if (endpoints.isEmpty() && next.remote().isEmpty()) {
       endpoints = exportedEndpoints;
     }
-    destinations.enter(context());
+    destinations.enter(context(), next.isEtcdctl());
   }
 
   /** The cluster that the last command reached. */
@@ -138,7 +143,7 @@ final class Transcript {
 
   /** Takes the address in an error of a client, which shows endpoints that a command omits. */
   void loggedTarget(String address) {
-    destinations.current().add(Identifiers.ofAddress(address));
+    destinations.current().cluster().addAddresses(Identifiers.ofAddresses(Stream.of(address)));
   }
 
   /** Takes a line that is neither a command nor output. */
@@ -184,6 +189,7 @@ final class Transcript {
         actions,
         restores,
         host,
+        scope,
         endpoints,
         prompt.has("--cluster"),
         exportedCertificate || prompt.namesCertificate(),
