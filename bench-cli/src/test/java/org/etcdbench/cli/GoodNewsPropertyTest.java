@@ -107,6 +107,22 @@ class GoodNewsPropertyTest {
   }
 
   @Test
+  void failingAddressesStayCriticalBesideAllMembersOfAnotherCluster() throws IOException {
+    HealthyOutputs down = new HealthyOutputs("db", 9, 1, 2, 9000);
+    HealthyOutputs other = new HealthyOutputs("db", 20);
+    String bad =
+        down.command("endpoint health")
+            + down.health().replaceAll("is healthy.*", "is unhealthy: EOF");
+
+    assertThat(
+            List.of(
+                level(bad),
+                level(bad + other.transcript()),
+                level(bad + other.command("endpoint status --cluster") + other.status())))
+        .containsOnly(LEVELS.indexOf("critical"));
+  }
+
+  @Test
   void aHealthyOutputOfAnotherClusterNeverLowersTheAnswer() throws IOException {
     for (int i = 0; i < CASES; i++) {
       int size = any(List.of(1, 3, 5));

@@ -97,12 +97,16 @@ public final class ClusterLinks {
   }
 
   static boolean showsCluster(Output output) {
-    return output.rows(Listed.class).findAny().isPresent()
-        || (output.rows(Status.class).findAny().isPresent() && output.context().allMembers())
+    return showsAllMembers(output)
         || isOverview(output.rows())
         || output
             .rows(Page.class)
             .anyMatch(page -> page.dump().activePeers().size() + 1 >= MIN_MEMBERS);
+  }
+
+  static boolean showsAllMembers(Output output) {
+    return output.rows(Listed.class).findAny().isPresent()
+        || (output.rows(Status.class).findAny().isPresent() && output.context().allMembers());
   }
 
   /** Whether rows list several members, or have the status of several and of their leader. */

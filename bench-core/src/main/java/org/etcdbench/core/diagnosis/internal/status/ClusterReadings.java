@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.etcdbench.core.diagnosis.internal.Problem;
-import org.etcdbench.core.diagnosis.internal.status.Observation.Listed;
 import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.fault.internal.Severity;
 
@@ -96,14 +95,14 @@ final class ClusterReadings {
 
   /**
    * Alone, one or two members that are down look like a cluster that serves nothing. They may be
-   * members of the others, unless a list of those lacks their addresses.
+   * members of the others, unless an output with all of those lacks their addresses.
    */
   private List<Problem> problems(Set<String> part, Set<String> all) {
     JudgedCluster alone = judged(part);
     boolean few =
         alone.rules().memberNames().size() < ClusterLinks.MIN_MEMBERS
             && part.stream().noneMatch(assignment::isCluster)
-            && !(hasAddress(part) && hasList(all));
+            && !(hasAddress(part) && showAllMembers(all));
     return Lists.transform(
         alone.serious(),
         one -> few && one.fault() == Fault.MEMBER_DOWN ? one.as(Severity.WARNING) : one);
@@ -115,10 +114,10 @@ final class ClusterReadings {
         .anyMatch(output -> !Identifiers.addresses(output).isEmpty());
   }
 
-  private boolean hasList(Set<String> groups) {
+  private boolean showAllMembers(Set<String> groups) {
     return groups.stream()
         .flatMap(group -> assignment.ownOutputs(group).stream())
-        .anyMatch(output -> output.rows().get(0) instanceof Listed);
+        .anyMatch(ClusterLinks::showsAllMembers);
   }
 
   private static Severity worst(Collection<Problem> problems) {
