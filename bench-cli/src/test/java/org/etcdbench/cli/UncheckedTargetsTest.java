@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a plan shows about its targets before the load starts. */
+/** A dry run names the targets that its plan cannot check. */
 class UncheckedTargetsTest {
 
   @ParameterizedTest
