@@ -16,7 +16,6 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.format.TurnsText;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.view.Views;
 import org.etcdbench.report.internal.view.capacity.CapacityView;
@@ -57,17 +56,6 @@ public final class SummaryOutput {
   /** The document that {@link #print(Summary, List, List)} prints. */
   public Document document(Summary summary, List<BenchResult> results, List<Path> directories) {
     return SummaryView.of(Invocations.runnable(summary, results, directories, screen.program()));
-  }
-
-  /**
-   * Prints how the second of two results that alternated compares with the first.
-   *
-   * @deprecated Use {@link #print(Summary, List, List)} for the summary, and {@link
-   *     org.etcdbench.api.Result#gate(org.etcdbench.api.Result)} for the decision.
-   */
-  @Deprecated(since = "0.1.0")
-  public void print(TurnsText turns, List<BenchResult> results) {
-    printInterleaved(turns.view(), results);
   }
 
   /** Prints how the second of two results that alternated compares with the first. */

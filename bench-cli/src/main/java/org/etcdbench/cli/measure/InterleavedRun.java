@@ -200,10 +200,11 @@ final class InterleavedRun {
       new SummaryOutput(surroundings.screen(), out)
           .printProfileChanges(outcomes.stream().flatMap(one -> one.directory().stream()).toList());
     }
-    if (code != ExitCode.OK) {
-      return code;
-    }
-    // a tuning run has no reference, so the targets of all its variants count
+    return code == ExitCode.OK ? code(tuning, results, decisions) : code;
+  }
+
+  /** A tuning run has no reference, so the targets of all its variants count. */
+  private static int code(boolean tuning, List<BenchResult> results, List<GateAnswer> decisions) {
     Stream<Integer> codes =
         tuning
             ? results.stream().map(Targets::of).map(SloOption::code)

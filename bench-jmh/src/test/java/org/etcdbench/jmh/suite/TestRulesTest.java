@@ -42,7 +42,7 @@ class TestRulesTest {
       Set.of(
           "org.etcdbench.junit.BenchExtensionIT$Subject",
           "org.etcdbench.junit.InconclusiveAssertionsTest$ByDefault",
-          "org.etcdbench.junit.InconclusiveAssertionsTest$Strict");
+          "org.etcdbench.junit.InconclusiveAssertionsTest$OptedOut");
 
   private static final List<Class<? extends Annotation>> LIFECYCLE =
       List.of(

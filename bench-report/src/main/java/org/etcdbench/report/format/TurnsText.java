@@ -23,7 +23,7 @@ public record TurnsText(Summary summary, Optional<GateReport> decision, boolean 
     new TerminalWriter(width, colours).writeSummary(view().document(), out);
   }
 
-  public InterleavedView view() {
+  private InterleavedView view() {
     return new InterleavedView(
         summary, decision.map(report -> new GateAnswer(report, Targets.NONE, false)), allUsable);
   }
