@@ -29,7 +29,7 @@ public record MemberSetup(
     settings = settings == null ? null : List.copyOf(settings);
   }
 
-  /** The checksum of the binary or image, whoever selected it; empty if it is unknown. */
+  /** The checksum of the chosen or named binary or image; empty if it is unknown. */
   public Optional<String> build() {
     return Optional.ofNullable(chosenBuild != null ? chosenBuild : namedBuild);
   }

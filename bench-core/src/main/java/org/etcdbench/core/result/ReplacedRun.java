@@ -35,7 +35,7 @@ public record ReplacedRun(Finding reason, RunResult run, @Nullable Kept kept) {
     }
   }
 
-  /** What still counts; empty unless resuming dropped the run. */
+  /** The findings and errors that still count; empty unless resuming dropped the run. */
   public Optional<Kept> evidence() {
     return Optional.ofNullable(kept);
   }

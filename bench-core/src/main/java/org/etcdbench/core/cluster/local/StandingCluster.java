@@ -42,7 +42,7 @@ public record StandingCluster(
     return members.stream().map(StandingMember::url).toList();
   }
 
-  /** What is known about how the members were started. */
+  /** The recorded setup of the members; without details if there is none. */
   public MemberSetup memberSetup() {
     return setup == null ? new MemberSetup(true, null, null, null) : setup;
   }

@@ -39,7 +39,7 @@ public final class ClusterLinks {
 
   private final SetMultimap<String, String> scopes = HashMultimap.create();
 
-  /** What last stood for the default IDs at each {@link Context#destination}. */
+  /** The latest substitute for the default IDs at each {@link Context#destination}. */
   private final Map<Object, String> defaults = new HashMap<>();
 
   /** Adds an output, and returns its IDs. */
