@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,15 +42,11 @@ class GateExampleTest {
     Duration ago = Duration.ofDays(days);
     List<ScenarioResult> rows = all.scenarios().stream().filter(kept).toList();
     return new Result(
-        new BenchResult(
-            all.schemaVersion(),
-            all.id(),
-            all.status(),
-            all.startedAt().minus(ago),
-            all.endedAt().minus(ago),
-            all.profile(),
-            all.environment(),
-            rows),
+        RecordBuilder.copyOf(all)
+            .with(BenchResult::startedAt, all.startedAt().minus(ago))
+            .with(BenchResult::endedAt, all.endedAt().minus(ago))
+            .with(BenchResult::scenarios, rows)
+            .build(),
         Optional.empty());
   }
 

@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Slo;
@@ -26,15 +25,9 @@ class RowLatenciesTest {
     Latency times =
         Latency.ofValues(LongStream.rangeClosed(1, requests).map(us -> us * 1000).toArray());
     IterationResult iteration =
-        new IterationResult(
-            IterationResult.Kind.MEASUREMENT,
-            1,
-            Instant.EPOCH,
-            times.sumNs(),
-            List.of(new OutcomeResult(Outcome.OK, times, times, null)),
-            Map.of(),
-            0,
-            null);
+        ResultParts.iteration(
+                times.sumNs(), List.of(new OutcomeResult(Outcome.OK, times, times, null)))
+            .build();
     ResultSamples samples = new ResultSamples();
     return samples.row(ResultSamples.put(3), List.of(samples.run(1, List.of(iteration))));
   }

@@ -10,8 +10,6 @@ import java.util.List;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.local.LocalClusters;
-import org.etcdbench.core.cluster.local.LocalSettings;
-import org.etcdbench.core.scenario.MemberMachine;
 import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.AfterAll;
@@ -42,14 +40,8 @@ class UnusualMemberIT {
     Files.setPosixFilePermissions(wrapper, PosixFilePermissions.fromString("rwx------"));
     clusters =
         LocalClusters.prepare(
-            new LocalSettings(
-                wrapper,
-                "test",
-                List.of(),
-                workRoot.resolve("work"),
-                workRoot.resolve("failed"),
-                null,
-                MemberMachine.SHARED),
+            EtcdForTests.plain(
+                wrapper, "test", List.of(), workRoot.resolve("work"), workRoot.resolve("failed")),
             Time.SYSTEM);
     cluster = clusters.open(1, "unusual");
   }

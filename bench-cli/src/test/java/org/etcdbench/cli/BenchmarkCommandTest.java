@@ -27,7 +27,9 @@ import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.KeyWatches;
 import org.etcdbench.core.scenario.PeriodicCompaction;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Stm;
+import org.etcdbench.core.scenario.internal.Identifiers;
 import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.report.internal.benchmark.Flag;
@@ -118,7 +120,7 @@ class BenchmarkCommandTest {
     assertThat(test.keyWatches()).contains(new KeyWatches(1, 10));
     assertThat(test.eventsPerWrite()).isEqualTo(1000);
     assertThat(test.measurement().length()).isEqualTo(new IterationLength.Requests(1000, true));
-    assertThat(test.data()).isEqualTo(new Data(32, 24, 1, KeyOrder.UNIFORM, 1));
+    assertThat(test.data()).isEqualTo(Scenarios.data(32, 24, 1, KeyOrder.UNIFORM, 1));
   }
 
   @Test
@@ -185,9 +187,10 @@ class BenchmarkCommandTest {
       throws ProfileException {
     Scenario test = plan(words).scenarios().get(0);
 
-    assertThat(test.mixed().orElseThrow().shares()).isEqualTo(shares + ", in transactions");
+    assertThat(Identifiers.shares(test.mixed().orElseThrow()))
+        .isEqualTo(shares + ", in transactions");
     assertThat(test.kinds().get(test.kinds().size() - 1).data())
-        .isEqualTo(new Data(8, 8, 1, KeyOrder.SEQUENTIAL, 1, null, null, null));
+        .isEqualTo(Scenarios.data(8, 8, 1, KeyOrder.SEQUENTIAL, 1));
   }
 
   @Test

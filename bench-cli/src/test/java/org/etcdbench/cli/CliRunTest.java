@@ -9,9 +9,11 @@ import java.util.List;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,20 +25,12 @@ class CliRunTest {
     BenchResult valid = new ResultSamples().row(ResultSamples.put(3), 1, 1.6).build();
     ScenarioResult row = valid.scenarios().get(0);
     ScenarioResult invalid =
-        new ScenarioResult(
+        ResultParts.row(
             row.scenario(), row.runs(), new Verdict(List.of(new Finding(code, "made up"))));
     KeptResults.keep(
         results,
         "2026-01-01T00:00:00Z",
-        new BenchResult(
-            valid.schemaVersion(),
-            valid.id(),
-            valid.status(),
-            valid.startedAt(),
-            valid.endedAt(),
-            valid.profile(),
-            valid.environment(),
-            List.of(invalid)));
+        RecordBuilder.copyOf(valid).with(BenchResult::scenarios, List.of(invalid)).build());
     return new CliRun(ExitCode.INVALID, "", "");
   }
 

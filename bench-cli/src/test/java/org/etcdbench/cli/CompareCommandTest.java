@@ -228,7 +228,8 @@ class CompareCommandTest {
     Path first = keep(1, result("3.6.4", 1.6));
     Path older = keep(2, result("3.5.21", 1.6));
     Scenario put = ResultSamples.put(3);
-    Iterations few = new Iterations(put.measurement().count(), new IterationLength.Requests(77));
+    Iterations few =
+        new Iterations(put.measurement().count(), new IterationLength.Requests(77, false));
     Path shorter =
         keep(3, new ResultSamples().row(put.with(put.load(), put.warmup(), few), 5, 1.6).build());
 

@@ -14,6 +14,7 @@ import org.etcdbench.cli.console.Confirmation;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.Leftovers;
 import org.etcdbench.cli.console.PasswordPrompt;
+import org.etcdbench.cli.console.Screen;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.result.store.ResultStore;
@@ -62,7 +63,8 @@ class ExistingClusterRunIT {
             (question, required) -> {
               asked.add(question);
               return answer ? Confirmation.Answer.YES : Confirmation.Answer.NO;
-            });
+            },
+            Screen.NONE);
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     int code =

@@ -10,8 +10,10 @@ import java.util.List;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.store.LatestLink;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -91,15 +93,11 @@ class GateCommandTest {
   }
 
   private static BenchResult named(String profile, BenchResult result) {
-    return new BenchResult(
-        result.schemaVersion(),
-        result.id(),
-        result.status(),
-        result.startedAt(),
-        result.endedAt(),
-        new BenchResult.ProfileSource(profile, "name: " + profile + "\n", List.of()),
-        result.environment(),
-        result.scenarios());
+    return RecordBuilder.copyOf(result)
+        .with(
+            BenchResult::profile,
+            ResultParts.profile(profile, "name: " + profile + "\n", List.of()))
+        .build();
   }
 
   @Test

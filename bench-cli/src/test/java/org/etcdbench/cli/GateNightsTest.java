@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IntSummaryStatistics;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.regex.MatchResult;
@@ -28,6 +27,7 @@ import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OpenSamples;
 import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.scenario.Arrival;
@@ -307,14 +307,9 @@ class GateNightsTest {
     Histogram histogram = Latency.newHistogram();
     histogram.recordValueWithCount(ns, REQUESTS);
     Latency latency = Latency.of(histogram, ns * REQUESTS, ns, ns);
-    return new IterationResult(
-        IterationResult.Kind.MEASUREMENT,
-        1,
-        Instant.EPOCH,
-        Duration.ofSeconds(10).toNanos(),
-        List.of(new OutcomeResult(Outcome.OK, latency, latency, null)),
-        Map.of(),
-        0,
-        null);
+    return ResultParts.iteration(
+            Duration.ofSeconds(10).toNanos(),
+            List.of(new OutcomeResult(Outcome.OK, latency, latency, null)))
+        .build();
   }
 }

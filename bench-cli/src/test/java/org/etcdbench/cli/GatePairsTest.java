@@ -11,6 +11,8 @@ import java.util.List;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.PairSamples;
+import org.etcdbench.core.result.ResultParts;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,15 +74,10 @@ class GatePairsTest {
   }
 
   private static BenchResult alone(BenchResult side) {
-    return new BenchResult(
-        side.schemaVersion(),
-        "20260104T020001Z-regression",
-        side.status(),
-        side.startedAt(),
-        side.endedAt(),
-        new BenchResult.ProfileSource("regression", "", List.of()),
-        side.environment(),
-        side.scenarios());
+    return RecordBuilder.copyOf(side)
+        .with(BenchResult::id, "20260104T020001Z-regression")
+        .with(BenchResult::profile, ResultParts.profile("regression", "", List.of()))
+        .build();
   }
 
   private List<String> baselines(BenchResult result) throws IOException {

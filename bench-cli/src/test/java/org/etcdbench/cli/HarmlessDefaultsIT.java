@@ -20,6 +20,7 @@ import org.etcdbench.cli.console.Confirmation;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.Leftovers;
 import org.etcdbench.cli.console.PasswordPrompt;
+import org.etcdbench.cli.console.Screen;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.EtcdForTests;
@@ -110,7 +111,13 @@ class HarmlessDefaultsIT {
     PrintWriter nowhere = new PrintWriter(new StringWriter());
     Surroundings surroundings =
         new Surroundings(
-            Map.of(), Repo.root(), Time.SYSTEM, PasswordPrompt.NOBODY, new Leftovers(), terminal);
+            Map.of(),
+            Repo.root(),
+            Time.SYSTEM,
+            PasswordPrompt.NOBODY,
+            new Leftovers(),
+            terminal,
+            Screen.NONE);
     return new Cli(surroundings, nowhere, nowhere).run(words(command));
   }
 

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.sample.RecordBuilder;
 
 /** Saves synthetic results for commands to read. */
 final class KeptResults {
@@ -16,15 +17,11 @@ final class KeptResults {
     Instant began = Instant.parse(startedAt);
     try (ResultStore store = ResultStore.create(folder, began, result.profile().name())) {
       store.finish(
-          new BenchResult(
-              result.schemaVersion(),
-              store.id(),
-              result.status(),
-              began,
-              began.plusSeconds(60),
-              result.profile(),
-              result.environment(),
-              result.scenarios()));
+          RecordBuilder.copyOf(result)
+              .with(BenchResult::id, store.id())
+              .with(BenchResult::startedAt, began)
+              .with(BenchResult::endedAt, began.plusSeconds(60))
+              .build());
       return store.directory();
     }
   }

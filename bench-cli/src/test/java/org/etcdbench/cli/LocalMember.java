@@ -10,11 +10,11 @@ import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.Await;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.binary.BinaryRequest;
 import org.etcdbench.core.cluster.binary.EtcdBinaries;
 import org.etcdbench.core.cluster.binary.EtcdBinary;
 import org.etcdbench.core.cluster.local.LocalClusters;
-import org.etcdbench.core.cluster.local.LocalSettings;
 import org.etcdbench.core.time.Time;
 
 /** A single member that acts as an existing cluster, with an independent client. */
@@ -33,10 +33,10 @@ final class LocalMember implements AutoCloseable {
   static LocalMember start(Path workDir) throws Exception {
     Path cache = EtcdBinaries.defaultCacheDir(System.getenv());
     EtcdBinary etcd =
-        EtcdBinaries.of(System.getenv(), cache, line -> {}).resolve(BinaryRequest.any());
+        EtcdBinaries.of(System.getenv(), cache, line -> {}).resolve(new BinaryRequest(null, ""));
     LocalClusters clusters =
         LocalClusters.prepare(
-            new LocalSettings(
+            EtcdForTests.plain(
                 etcd.path(), etcd.origin(), List.of(), workDir, workDir.resolve("failed")),
             Time.SYSTEM);
     return new LocalMember(clusters, clusters.open(1, "theirs"));

@@ -16,6 +16,7 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.result.store.StoreSamples;
 import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.BeforeEach;
@@ -162,7 +163,7 @@ class ProcessIT {
     assertThat(cut.findings()).extracting(Finding::code).contains(Finding.Code.INTERRUPTED);
     assertThat(cut.ok().count()).isPositive();
     assertThat(cut.measured().get(0).windowNs()).isGreaterThan(40_000_000_000L);
-    assertThat(ResultStore.loadSeries(result()))
+    assertThat(StoreSamples.loadSeries(result()))
         .filteredOn(entry -> entry.point().source().equals(SeriesPoint.LOAD))
         .hasSizeGreaterThan(40);
     CliRun report = CliRun.run("report", "--full", result().toString()).endsWith(ExitCode.OK);

@@ -97,7 +97,8 @@ class ResultKindsTest {
               search.profile(),
               search.environment(),
               rows,
-              search.searches()));
+              search.searches(),
+              null));
       return store.directory();
     }
   }

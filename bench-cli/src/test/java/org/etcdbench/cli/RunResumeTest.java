@@ -23,6 +23,7 @@ import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.result.store.StoreSamples;
 import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -78,7 +79,7 @@ class RunResumeTest {
     assertThat(intervals(latest()))
         .containsAll(intervals(original))
         .anyMatch(line -> line.contains(":r5:"));
-    assertThat(ResultStore.loadSeries(latest())).containsAll(ResultStore.loadSeries(original));
+    assertThat(StoreSamples.loadSeries(latest())).containsAll(StoreSamples.loadSeries(original));
     assertThat(run.err()).contains("# 7/10, ", "# 10/10, ");
   }
 

@@ -27,6 +27,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.member.MemberTiming;
 import org.etcdbench.core.result.member.Quorum;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.scenario.MemberDelays;
 import org.etcdbench.core.scenario.MemberMachine;
@@ -75,14 +76,10 @@ class ScaleOutIT {
     MemberMachine machine =
         new MemberMachine(CpuShare.Rule.SHARED, PeerDelay.NONE, Pairing.ALTERNATING, whatIf);
     return LocalClusters.prepare(
-        new LocalSettings(
-            plain.etcd(),
-            plain.origin(),
-            plain.args(),
-            directory,
-            plain.failedLogs(),
-            null,
-            machine),
+        RecordBuilder.copyOf(plain)
+            .with(LocalSettings::workRoot, directory)
+            .with(LocalSettings::machine, machine)
+            .build(),
         Time.SYSTEM);
   }
 

@@ -146,7 +146,7 @@ class SshIT {
     BenchResult result = latest();
     HostSetup setup = result.environment().hostSetup().orElseThrow();
     assertThat(result.environment().clusterKind())
-        .isEqualTo(new ClusterKind(ClusterKind.Site.SSH, true, false));
+        .isEqualTo(new ClusterKind(ClusterKind.Site.SSH, true, false, null));
     assertThat(setup.hosts().get(0).zone()).isEqualTo("a");
     assertThat(setup.hosts())
         .allSatisfy(

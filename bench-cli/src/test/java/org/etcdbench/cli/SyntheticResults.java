@@ -1,6 +1,5 @@
 package org.etcdbench.cli;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,6 +25,7 @@ import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OpenSamples;
 import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.result.RequestImpact;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
@@ -36,6 +36,7 @@ import org.etcdbench.core.result.TrialVerdict;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Outcome;
@@ -51,7 +52,7 @@ final class SyntheticResults {
   private static final long NS_PER_S = 1_000_000_000L;
   private static final Finding OVERLOADED = new Finding(Finding.Code.OVERLOADED, "fell behind");
   private static final Cause BUSY =
-      new Cause(
+      ResultParts.cause(
           Cause.Kind.CPU,
           List.of(),
           "all CPUs were busy",
@@ -121,18 +122,15 @@ final class SyntheticResults {
                         row,
                         runs(row),
                         new Verdict(fallsBehind(row) ? List.of(OVERLOADED) : all),
-                        BUSY))
+                        BUSY,
+                        null,
+                        null))
             .toList();
     BenchResult empty = samples.build();
-    return new BenchResult(
-        empty.schemaVersion(),
-        empty.id(),
-        empty.status(),
-        empty.startedAt(),
-        empty.endedAt(),
-        plan.source(),
-        empty.environment(),
-        rows);
+    return RecordBuilder.copyOf(empty)
+        .with(BenchResult::profile, plan.source())
+        .with(BenchResult::scenarios, rows)
+        .build();
   }
 
   private List<RunResult> runs(Scenario row) {
@@ -181,22 +179,24 @@ final class SyntheticResults {
             medianNs,
             slow > 0 ? 100 * medianNs : medianNs);
     long windowNs = SECONDS * NS_PER_S;
-    return new IterationResult(
-        IterationResult.Kind.MEASUREMENT,
-        index,
-        Instant.EPOCH,
-        windowNs,
-        List.of(new OutcomeResult(Outcome.OK, latency, latency, null)),
-        Map.of(),
-        0,
-        OpenSamples.generator(
-            windowNs, count, new ScheduleResult(count, count, late, late, 0, 1, late, behind)));
+    return ResultParts.iteration(
+            windowNs, List.of(new OutcomeResult(Outcome.OK, latency, latency, null)))
+        .with(IterationResult::index, index)
+        .with(
+            IterationResult::generator,
+            OpenSamples.generator(
+                windowNs,
+                count,
+                new ScheduleResult(count, count, late, late, 0, 1, late, behind, null)))
+        .build();
   }
 
   private DisturbResult disturbance(int events) {
     return new DisturbResult(
         IntStream.rangeClosed(1, events).mapToObj(this::step).toList(),
-        new WriteAudit(12_345, 12, 0, Map.of(), 0, List.of(), List.of("m1", "m2", "m3")));
+        new WriteAudit(12_345, 12, 0, Map.of(), 0, List.of(), List.of("m1", "m2", "m3"), null),
+        null,
+        null);
   }
 
   private DisturbStep step(int number) {
@@ -223,7 +223,11 @@ final class SyntheticResults {
                         604.0,
                         15.1,
                         number % 2 == 0 ? null : Double.valueOf(12),
-                        effect(number)))
+                        effect(number),
+                        null,
+                        null,
+                        null,
+                        null))
             .toList();
     List<SeenChange> seen =
         Stream.of(SeenChange.Kind.values())
@@ -235,7 +239,11 @@ final class SyntheticResults {
             .toList();
     String what =
         member + (joins ? " joined as a learner, at attempt 2" : ", the leader, was restarted");
-    return new DisturbStep(event, what, null, at, 0.1, impacts, seen, joins ? member : null);
+    return ResultParts.step(event, what, at, 0.1)
+        .with(DisturbStep::impacts, impacts)
+        .with(DisturbStep::seen, seen)
+        .with(DisturbStep::joined, joins ? member : null)
+        .build();
   }
 
   private static StepEffect effect(int number) {
@@ -268,6 +276,11 @@ final class SyntheticResults {
                             2,
                             6.0,
                             15.8,
+                            null,
+                            null,
+                            null,
+                            null,
+                            null,
                             null)
                         : new CapacityTrial(
                             holds + 100 * i,
@@ -280,7 +293,12 @@ final class SyntheticResults {
                             1,
                             1970.0,
                             6100.0,
-                            4.0))
+                            4.0,
+                            null,
+                            null,
+                            null,
+                            null,
+                            null))
             .toList();
     return new CapacityResult(
         scenario,
@@ -292,6 +310,7 @@ final class SyntheticResults {
         true,
         CapacityResult.End.COMPLETE,
         "",
-        tried);
+        tried,
+        null);
   }
 }

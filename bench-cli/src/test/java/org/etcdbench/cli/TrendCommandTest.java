@@ -258,7 +258,7 @@ class TrendCommandTest {
     PairSamples nights = new PairSamples().add(4, 1).add(4, 1.2);
     KeptResults.keepAll(directory, nights.results());
     StringBuilder expected = new StringBuilder();
-    TrendJson.write(Trend.of(nights.summaries(), TrendSettings.defaults()), expected);
+    TrendJson.write(Trend.of(nights.summaries(), TrendSettings.defaults()), List.of(), expected);
 
     assertThat(trend("--json").out()).isEqualTo(expected.toString());
     assertThat(trend("--json").out()).isEqualTo(expected.toString());

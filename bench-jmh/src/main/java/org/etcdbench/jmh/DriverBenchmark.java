@@ -9,8 +9,6 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
-import org.etcdbench.core.driver.DriverSettings;
-import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.workload.Workload;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +64,7 @@ public class DriverBenchmark {
     cluster = started;
     Workload workload = new Workload(Scenarios.of(asked, load.load(), KEY_SPACE), "");
     Members.prefill(started, workload, KEY_SPACE);
-    Driver kind = Drivers.open(driver, new DriverSettings(TIMEOUT));
+    Driver kind = Harness.driver(driver, TIMEOUT);
     opened = kind;
     connections = Members.connect(kind, started.endpoints(), load.load().conns());
     slots = new Slots(workload, connections, load.load().clients());

@@ -3,8 +3,11 @@ package org.etcdbench.jmh;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.etcdbench.core.cluster.LateWrites;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.load.Limits;
+import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.load.Loops;
 import org.etcdbench.core.result.OutcomeResult;
@@ -29,7 +32,7 @@ public final class EngineAccess {
    */
   public EngineAccess(Scenario scenario, List<Connection> connections) {
     this.scenario = scenario;
-    this.loops = new Loops(Time.SYSTEM, scenario, new Workload(scenario, ""), 0);
+    this.loops = new Loops(Time.SYSTEM, scenario, new Workload(scenario, ""), 0, LoadWatch.NONE);
     this.connections = List.copyOf(connections);
   }
 
@@ -43,7 +46,16 @@ public final class EngineAccess {
   /** Runs one iteration of this length. */
   public LoopResult iterate(IterationLength length) {
     return loops
-        .measurement(connections, length, 1, new Limits(scenario.timeout(), LIMIT, Optional::empty))
+        .measurement(
+            connections,
+            length,
+            1,
+            new Limits(
+                scenario.timeout(),
+                LIMIT,
+                Optional::empty,
+                new LateWrites(),
+                UnaryOperator.identity()))
         .run()
         .get(0);
   }

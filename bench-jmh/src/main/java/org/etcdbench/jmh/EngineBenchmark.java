@@ -7,8 +7,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
-import org.etcdbench.core.driver.DriverSettings;
-import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
@@ -47,8 +45,7 @@ public class EngineBenchmark {
   @Param({"C1_1", "C100_100"})
   public LoadParam load = LoadParam.C1_1;
 
-  private Driver driver =
-      Drivers.open(DriverKind.LOOPBACK, new DriverSettings(Duration.ofSeconds(1)));
+  private Driver driver = Harness.driver(DriverKind.LOOPBACK, Duration.ofSeconds(1));
   private List<Connection> connections = List.of();
   private EngineAccess engine = new EngineAccess(scenario(), connections);
 

@@ -19,6 +19,7 @@ import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.scenario.MemberMachine;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Workload;
 import org.slf4j.Logger;
@@ -68,7 +69,9 @@ public final class Members {
         tls ? List.of("--client-cert-auth=false", "--trusted-ca-file=") : List.of(),
         work.resolve("etcd-bench-jmh"),
         work.resolve("etcd-bench-jmh-failed"),
-        tls ? new LocalSecurity(true, false, work.resolve("tls")) : null);
+        tls ? new LocalSecurity(true, false, work.resolve("tls")) : null,
+        MemberMachine.SHARED,
+        Map.of());
   }
 
   /** Writes the first {@code count} key-value pairs of a workload. */

@@ -8,7 +8,7 @@ import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 
 /** Creates benchmark scenarios with 8-byte keys and 256-byte values, sent to the leader. */
 public final class Scenarios {
@@ -30,17 +30,19 @@ public final class Scenarios {
       long keySpace,
       Iterations warmup,
       Iterations measurement) {
-    return new Scenario(
-        members,
-        driver,
-        asked.operation(),
-        asked.consistency(),
-        Target.LEADER,
-        load,
-        new Data(KEY_BYTES, VALUE_BYTES, keySpace, KeyOrder.UNIFORM, SEED),
-        warmup,
-        measurement,
-        TIMEOUT);
+    return new ScenarioBuilder()
+        .members(members)
+        .driver(driver)
+        .operation(asked.operation())
+        .consistency(asked.consistency())
+        .load(load)
+        .data(
+            new Data(
+                KEY_BYTES, VALUE_BYTES, keySpace, KeyOrder.UNIFORM, SEED, null, null, null, null))
+        .warmup(warmup)
+        .measurement(measurement)
+        .timeout(TIMEOUT)
+        .build();
   }
 
   /** Creates a loopback scenario with placeholder iteration lengths. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.run.EtcdSecurity;
 import org.etcdbench.core.run.Plan;
@@ -19,7 +20,8 @@ class DatabaseSpaceCheckTest {
   private static final OptionalLong PLENTY = OptionalLong.of(1L << 50);
 
   private static Plan plan(String... overrides) {
-    return new RunProfile("storage", BuiltInProfiles.text("storage").orElseThrow(), List.of())
+    return new RunProfile(
+            "storage", BuiltInProfiles.text("storage").orElseThrow(), List.of(), Set.of())
         .withOverrides(List.of(overrides))
         .plan(MemberNames.ours());
   }

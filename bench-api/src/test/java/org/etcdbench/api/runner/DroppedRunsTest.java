@@ -23,6 +23,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.run.internal.guard.OutOfMemory;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.gate.Gate;
@@ -318,19 +319,13 @@ class DroppedRunsTest {
             null,
             null,
             null);
-    return new BenchResult(
-        result.schemaVersion(),
-        result.id(),
-        result.status(),
-        result.startedAt(),
-        result.endedAt(),
-        result.profile(),
-        result.environment(),
-        List.of(
-            new ScenarioResult(FIRST, row.runs(), row.verdict(), null, null, extra),
-            result.scenarios().get(1)),
-        null,
-        null);
+    return RecordBuilder.copyOf(result)
+        .with(
+            BenchResult::scenarios,
+            List.of(
+                new ScenarioResult(FIRST, row.runs(), row.verdict(), null, null, extra),
+                result.scenarios().get(1)))
+        .build();
   }
 
   private static BenchResult stored(BenchResult result, Path folder) throws IOException {

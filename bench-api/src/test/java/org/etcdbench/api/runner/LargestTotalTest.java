@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.run.Growth;
@@ -22,7 +23,9 @@ class LargestTotalTest {
             + runs
             + "\nscenarios: "
             + List.of(tests);
-    return new RunProfile("put", text, List.of()).plan(MemberNames.ours()).withAllReplacements();
+    return new RunProfile("put", text, List.of(), Set.of())
+        .plan(MemberNames.ours())
+        .withAllReplacements();
   }
 
   private static String test(String keys, String length) {

@@ -18,6 +18,7 @@ import org.etcdbench.core.capacity.Search;
 import org.etcdbench.core.capacity.Trial;
 import org.etcdbench.core.cluster.ListedMember;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.run.CapacityPlan;
 import org.etcdbench.core.run.LoadFootprint;
 import org.etcdbench.core.run.Plan;
@@ -36,19 +37,12 @@ class LoadNoticeTest {
     return IntStream.rangeClosed(1, count)
         .mapToObj(
             i ->
-                new MemberStatus(
-                    "m" + i,
-                    "http://etcd-" + i + ":2379",
-                    "id" + i,
-                    "3.5.21",
-                    i == 1,
-                    false,
-                    2,
-                    9,
-                    9,
-                    20_000,
-                    20_000,
-                    List.of()))
+                ResultParts.member("m" + i, "http://etcd-" + i + ":2379", "id" + i)
+                    .with(MemberStatus::version, "3.5.21")
+                    .with(MemberStatus::leader, i == 1)
+                    .with(MemberStatus::dbSizeBytes, 20_000)
+                    .with(MemberStatus::dbSizeInUseBytes, 20_000)
+                    .build())
         .toList();
   }
 
@@ -232,7 +226,7 @@ class LoadNoticeTest {
               episodes,
               episodes * each,
               episodes * each * each);
-      search.ended(new Trial(perSec, false, List.of(lateness)), Duration.ofSeconds(10));
+      search.ended(new Trial(perSec, false, List.of(lateness), null), Duration.ofSeconds(10));
       rates.add(perSec);
     }
     return rates;

@@ -13,6 +13,7 @@ import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.ListedMember;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
@@ -52,19 +53,10 @@ class ReachableTargetsTest {
   }
 
   private static MemberStatus status(String name) {
-    return new MemberStatus(
-        url(name),
-        url(name),
-        name,
-        "3.5.16",
-        name.equals(LEADER),
-        name.equals(LEARNER),
-        2,
-        9,
-        9,
-        1,
-        1,
-        List.of());
+    return ResultParts.member(url(name), url(name), name)
+        .with(MemberStatus::leader, name.equals(LEADER))
+        .with(MemberStatus::learner, name.equals(LEARNER))
+        .build();
   }
 
   private static Plan plan(String target) {

@@ -59,7 +59,7 @@ class ReleasedIdentitiesTest {
   }
 
   private static RunProfile profile(String text) {
-    return new RunProfile("sample.yaml", text, List.of());
+    return new RunProfile("sample.yaml", text, List.of(), Set.of());
   }
 
   private static Plan plan(RunProfile profile) {
@@ -76,7 +76,7 @@ class ReleasedIdentitiesTest {
 
   private static List<Scenario> disturbedLoads(RunProfile profile) {
     Script script = Script.parse(List.of("kill-leader@5s"));
-    return DisturbPlan.loads(new DisturbPlan(plan(profile), script, Map.of()).plan());
+    return DisturbPlan.loads(new DisturbPlan(plan(profile), script, Map.of(), false).plan());
   }
 
   /** Adds nothing if the profile is refused. The list notices if it was accepted before. */

@@ -16,6 +16,7 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.run.RunListener;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.time.Time;
@@ -71,15 +72,11 @@ class ResultCheckpointerTest {
       ResultCheckpointer keeper =
           new ResultCheckpointer(store, warning -> {}, slow, result -> result);
       BenchResult soFar =
-          new BenchResult(
-              BenchResult.SCHEMA_VERSION,
-              store.id(),
-              BenchResult.Status.PARTIAL,
-              sample.startedAt(),
-              sample.endedAt(),
-              sample.profile(),
-              sample.environment(),
-              List.of());
+          RecordBuilder.copyOf(sample)
+              .with(BenchResult::id, store.id())
+              .with(BenchResult::status, BenchResult.Status.PARTIAL)
+              .with(BenchResult::scenarios, List.of())
+              .build();
       for (int i = 1; i <= 35; i++) {
         keeper.runEnded(
             Scenarios.put(3, 1),

@@ -25,7 +25,8 @@ class ResumeCheckTest {
   @TempDir private Path directory;
 
   private EtcdBinary binary(String name, String content) throws IOException {
-    return new EtcdBinary(Files.writeString(directory.resolve(name), content), "3.6.4", "named");
+    return new EtcdBinary(
+        Files.writeString(directory.resolve(name), content), "3.6.4", "named", null);
   }
 
   private static ResumeCheck check(BenchResult stored) {

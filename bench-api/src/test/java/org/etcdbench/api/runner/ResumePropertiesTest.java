@@ -41,7 +41,7 @@ class ResumePropertiesTest {
   private final List<TestRun> finished = new ArrayList<>();
 
   private static Scenario put(int clients) {
-    Iterations once = new Iterations(1, new IterationLength.Requests(600));
+    Iterations once = new Iterations(1, new IterationLength.Requests(600, false));
     return ResultSamples.put(3).with(new ClosedLoad(1, clients), once, once);
   }
 

@@ -11,12 +11,14 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.MemberHost;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.internal.guard.OutOfMemory;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Scenario;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,25 +70,24 @@ class ResumptionTest {
       Verdict valid = new Verdict(List.of());
       rows.add(
           new ScenarioResult(
-              test, runs.subList(0, 2), valid, null, null, new ScenarioResult(test, runs, valid)));
+              test, runs.subList(0, 2), valid, null, null, ResultParts.row(test, runs, valid)));
     }
     BenchResult empty = samples.build();
     BenchResult stored =
-        new BenchResult(
-            empty.schemaVersion(),
-            empty.id(),
-            BenchResult.Status.INTERRUPTED,
-            empty.startedAt(),
-            empty.endedAt(),
-            empty.profile(),
-            ResultSamples.withMemberCpus(new MemberCpus(1.0, "by a test", method)),
-            rows);
+        RecordBuilder.copyOf(empty)
+            .with(BenchResult::status, BenchResult.Status.INTERRUPTED)
+            .with(
+                BenchResult::environment,
+                ResultSamples.withMemberCpus(new MemberCpus(1.0, "by a test", method)))
+            .with(BenchResult::scenarios, rows)
+            .build();
 
     assertThat(new Resumption(Path.of("result"), stored).finishedRuns(plan)).isEqualTo(finished);
   }
 
   @Test
   void keepsTheRunInWhichEtcdCrashed() {
-    assertThat(finishedRunsAfterLosingAMemberOn(new MemberHost("m2", "h2", null))).isEqualTo(2);
+    assertThat(finishedRunsAfterLosingAMemberOn(new MemberHost("m2", "h2", null, null)))
+        .isEqualTo(2);
   }
 }

@@ -3,9 +3,7 @@ package org.etcdbench.api.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
@@ -15,9 +13,10 @@ import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OpenSamples;
 import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunGoal;
-import org.etcdbench.core.result.ScheduleResult;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.ManualTime;
@@ -127,15 +126,13 @@ class RunScheduleTest {
               .toList());
     }
     BenchResult built = samples.build();
-    return new BenchResult(
-        built.schemaVersion(),
-        built.id(),
-        built.status(),
-        built.startedAt(),
-        built.endedAt(),
-        new BenchResult.ProfileSource("quick", "", List.of(), null, null, goal, null),
-        built.environment(),
-        built.scenarios());
+    return RecordBuilder.copyOf(built)
+        .with(
+            BenchResult::profile,
+            RecordBuilder.copyOf(ResultParts.profile("quick", "", List.of()))
+                .with(BenchResult.ProfileSource::goal, goal)
+                .build())
+        .build();
   }
 
   private static IterationResult iteration(double factor) {
@@ -145,14 +142,11 @@ class RunScheduleTest {
     histogram.recordValueWithCount(latencyNs, count);
     Latency latency = Latency.of(histogram, latencyNs * count, latencyNs, latencyNs);
     long windowNs = Math.round(1e9 / factor);
-    return new IterationResult(
-        IterationResult.Kind.MEASUREMENT,
-        1,
-        Instant.EPOCH,
-        windowNs,
-        List.of(new OutcomeResult(Outcome.OK, latency, latency, null)),
-        Map.of(),
-        0,
-        OpenSamples.generator(windowNs, count, new ScheduleResult(count, count, 0, 0, 0, 1)));
+    return ResultParts.iteration(
+            windowNs, List.of(new OutcomeResult(Outcome.OK, latency, latency, null)))
+        .with(
+            IterationResult::generator,
+            OpenSamples.generator(windowNs, count, ResultParts.schedule(count, count, 0, 0, 0, 1)))
+        .build();
   }
 }

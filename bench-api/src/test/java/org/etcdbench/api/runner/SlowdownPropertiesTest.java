@@ -10,8 +10,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSummary;
-import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
@@ -127,7 +127,7 @@ class SlowdownPropertiesTest {
     return Workload.withRows(
         result,
         result.scenarios().stream()
-            .map(row -> new ScenarioResult(row.scenario(), row.runs(), verdict))
+            .map(row -> ResultParts.row(row.scenario(), row.runs(), verdict))
             .toList());
   }
 

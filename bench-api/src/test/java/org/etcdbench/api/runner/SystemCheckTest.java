@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Set;
 import org.etcdbench.core.cluster.ssh.HostList;
 import org.etcdbench.core.cluster.ssh.SshSettings;
 import org.etcdbench.core.profile.MemberNames;
@@ -17,7 +18,7 @@ class SystemCheckTest {
   private static final Site HERE = new Site.Local(LocalEtcd.ANY, EtcdSecurity.NONE);
 
   private static Plan plan(String profile, String... overrides) {
-    return new RunProfile(profile, BuiltInProfiles.text(profile).orElseThrow(), List.of())
+    return new RunProfile(profile, BuiltInProfiles.text(profile).orElseThrow(), List.of(), Set.of())
         .withOverrides(List.of(overrides))
         .plan(MemberNames.ours());
   }

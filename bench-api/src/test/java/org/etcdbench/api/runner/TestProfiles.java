@@ -1,5 +1,6 @@
 package org.etcdbench.api.runner;
 
+import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.ProfileOverride;
@@ -13,7 +14,7 @@ final class TestProfiles {
 
   static RunProfile of(String text, String... overrides) {
     return new RunProfile(
-        "mine.yaml", text, Stream.of(overrides).map(ProfileOverride::parse).toList());
+        "mine.yaml", text, Stream.of(overrides).map(ProfileOverride::parse).toList(), Set.of());
   }
 
   static RunProfile builtIn(String name, String... overrides) {

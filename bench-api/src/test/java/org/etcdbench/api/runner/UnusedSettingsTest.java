@@ -18,7 +18,7 @@ class UnusedSettingsTest {
   private static final Site LOCAL = new Site.Local(LocalEtcd.ANY, EtcdSecurity.NONE);
   private static final Experiment RUN = new Experiment.Run();
   private static final Experiment SEARCH = new Experiment.Capacity(Effort.QUICK, null, null);
-  private static final Experiment EVENTS = new Experiment.Disturb(false);
+  private static final Experiment EVENTS = new Experiment.Disturb(false, List.of());
 
   private static List<String> warnings(Experiment experiment, RunProfile profile) {
     return new UnusedSettings(

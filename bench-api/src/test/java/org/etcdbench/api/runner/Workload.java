@@ -12,7 +12,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
@@ -20,13 +19,14 @@ import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
-import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
@@ -114,7 +114,7 @@ public record Workload(String name, List<Scenario> tests, boolean managed, int r
           double noise = level * Math.exp(RUN_CV * ofRuns.nextGaussian());
           measured.add(run(row, run, start, noise, slowdown.applyAsDouble(test)));
         }
-        rows.add(new ScenarioResult(row, measured, new Verdict(List.of())));
+        rows.add(ResultParts.row(row, measured, new Verdict(List.of())));
       }
     }
     return new BenchResult(
@@ -123,9 +123,11 @@ public record Workload(String name, List<Scenario> tests, boolean managed, int r
         BenchResult.Status.COMPLETE,
         start,
         start.plus(Duration.ofHours(1)),
-        new BenchResult.ProfileSource("mine", "", List.of()),
+        ResultParts.profile("mine", "", List.of()),
         environment,
-        rows);
+        rows,
+        null,
+        null);
   }
 
   private RunResult run(Scenario row, int run, Instant start, double noise, double slowdown) {
@@ -142,17 +144,13 @@ public record Workload(String name, List<Scenario> tests, boolean managed, int r
     Instant from = start.plusSeconds(run);
     MemberMetrics member =
         new MemberMetrics("m1", "", from, from.plusSeconds(1), 2, 0, null, false, metrics);
-    return new RunResult(
-        run,
-        run,
-        from,
-        "",
-        List.of(),
-        ClusterSnapshot.NONE,
-        ClusterSnapshot.NONE,
-        List.of(iteration),
-        managed ? new Observations(List.of(member), List.of(), null, null, null) : null,
-        List.of());
+    return ResultParts.run(List.of(iteration))
+        .with(RunResult::run, run)
+        .with(RunResult::position, run)
+        .with(RunResult::startedAt, from)
+        .with(
+            RunResult::observed, managed ? ResultParts.observations(List.of(member)).build() : null)
+        .build();
   }
 
   /** A closed load completes fewer requests when it is slower, and an open one does not. */
@@ -166,15 +164,11 @@ public record Workload(String name, List<Scenario> tests, boolean managed, int r
             ? Math.max(1, Math.round(perSec * time.duration().toNanos() / NS_PER_S))
             : ((IterationLength.Requests) row.measurement().length()).count();
     Latency latency = latency(count, meanNs);
-    return new IterationResult(
-        IterationResult.Kind.MEASUREMENT,
-        1,
-        FIRST_NIGHT,
-        Math.round(count / perSec * NS_PER_S),
-        List.of(new OutcomeResult(Outcome.OK, latency, latency, null)),
-        Map.of(),
-        0,
-        null);
+    return ResultParts.iteration(
+            Math.round(count / perSec * NS_PER_S),
+            List.of(new OutcomeResult(Outcome.OK, latency, latency, null)))
+        .with(IterationResult::startedAt, FIRST_NIGHT)
+        .build();
   }
 
   private static Latency latency(long count, double meanNs) {
@@ -197,15 +191,7 @@ public record Workload(String name, List<Scenario> tests, boolean managed, int r
 
   /** Returns the result with other rows. */
   public static BenchResult withRows(BenchResult result, List<ScenarioResult> rows) {
-    return new BenchResult(
-        result.schemaVersion(),
-        result.id(),
-        result.status(),
-        result.startedAt(),
-        result.endedAt(),
-        result.profile(),
-        result.environment(),
-        rows);
+    return RecordBuilder.copyOf(result).with(BenchResult::scenarios, rows).build();
   }
 
   /** Returns the result with this finding in every row. */
@@ -214,7 +200,7 @@ public record Workload(String name, List<Scenario> tests, boolean managed, int r
     return withRows(
         result,
         result.scenarios().stream()
-            .map(row -> new ScenarioResult(row.scenario(), row.runs(), verdict))
+            .map(row -> ResultParts.row(row.scenario(), row.runs(), verdict))
             .toList());
   }
 

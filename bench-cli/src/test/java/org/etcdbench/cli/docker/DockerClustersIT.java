@@ -22,8 +22,11 @@ import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.ClusterProviderContract;
+import org.etcdbench.core.cluster.binary.VersionPrefix;
 import org.etcdbench.core.cluster.local.PortTakenException;
 import org.etcdbench.core.cluster.local.Ports;
+import org.etcdbench.core.scenario.CpuDemand;
+import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.AfterAll;
@@ -67,7 +70,11 @@ class DockerClustersIT extends ClusterProviderContract {
         new EtcdImage(anyImage),
         List.of(etcdArgs),
         directory.resolve("work").toAbsolutePath(),
-        directory.resolve("failed"));
+        directory.resolve("failed"),
+        null,
+        VersionPrefix.ANY,
+        CpuDemand.of(CpuShare.Rule.SHARED, 1),
+        Map.of());
   }
 
   @Override

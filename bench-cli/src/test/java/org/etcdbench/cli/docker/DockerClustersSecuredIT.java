@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.etcdbench.core.access.Access;
@@ -17,7 +18,10 @@ import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.GrpcControlPlane;
 import org.etcdbench.core.cluster.RawEtcd;
+import org.etcdbench.core.cluster.binary.VersionPrefix;
 import org.etcdbench.core.cluster.local.LocalSecurity;
+import org.etcdbench.core.scenario.CpuDemand;
+import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.AfterAll;
@@ -54,7 +58,10 @@ class DockerClustersSecuredIT {
             List.of(),
             directory.resolve("work").toAbsolutePath(),
             directory.resolve("failed"),
-            new LocalSecurity(true, true, access));
+            new LocalSecurity(true, true, access),
+            VersionPrefix.ANY,
+            CpuDemand.of(CpuShare.Rule.SHARED, 1),
+            Map.of());
     return DockerClusters.prepare(settings, System.getenv(), Time.SYSTEM, line -> {});
   }
 

@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.BufferedReader;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.ChildOutput;
 import org.etcdbench.core.JavaProcess;
 import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.cluster.binary.VersionPrefix;
+import org.etcdbench.core.scenario.CpuDemand;
+import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.time.Time;
 
 /** A process that tests kill while it holds two members in containers. */
@@ -36,7 +40,14 @@ final class HoldsContainers {
   public static void main(String[] args) throws Exception {
     DockerSettings settings =
         new DockerSettings(
-            new EtcdImage(args[0]), List.of(), Path.of(args[1]), Path.of(args[1], "failed"));
+            new EtcdImage(args[0]),
+            List.of(),
+            Path.of(args[1]),
+            Path.of(args[1], "failed"),
+            null,
+            VersionPrefix.ANY,
+            CpuDemand.of(CpuShare.Rule.SHARED, 1),
+            Map.of());
     try (DockerClusters clusters =
             DockerClusters.prepare(settings, System.getenv(), Time.SYSTEM, line -> {});
         Cluster cluster = clusters.open(2, "held")) {

@@ -76,7 +76,8 @@ class LiveSearchesTest {
   void aTrialThatExceedsTheTimeOfItsSearchExtendsTheTimeLeft() {
     time.advance(Duration.ofSeconds(170));
 
-    searches.trialStarted(new Proposal(750, TRIAL, TRIAL, TrialReason.CONFIRM), Bounds.NONE);
+    searches.trialStarted(
+        new Proposal(750, TRIAL, TRIAL, TrialReason.CONFIRM), new Bounds(null, null, List.of()));
 
     assertThat(screenAfter(Duration.ZERO)).contains("00:03:40 left", "750/s");
   }

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.ProfileException;
@@ -17,6 +15,7 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.IterationResult.Kind;
 import org.etcdbench.core.result.OpenSamples;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.run.Estimate;
@@ -150,9 +149,7 @@ class ProgressTest {
   @Test
   void saysWhenNoRequestEnded() {
     progress.iterationStarted(put, Kind.MEASUREMENT, 1);
-    progress.iterationEnded(
-        put,
-        new IterationResult(Kind.MEASUREMENT, 1, Instant.EPOCH, 0, List.of(), Map.of(), 0, null));
+    progress.iterationEnded(put, ResultParts.iteration(0, List.of()).build());
 
     assertThat(err.toString()).isEqualTo(FIRST + "no request succeeded, 0 failed\n");
   }

@@ -30,6 +30,7 @@ import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RunListener;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.text.BuiltInProfiles;
@@ -333,17 +334,10 @@ class RunProgressTest {
                         null,
                         row.onOneCpu()))
             .toList();
-    return new BenchResult(
-        stored.schemaVersion(),
-        stored.id(),
-        BenchResult.Status.PARTIAL,
-        stored.startedAt(),
-        stored.endedAt(),
-        stored.profile(),
-        stored.environment(),
-        rows,
-        null,
-        null);
+    return RecordBuilder.copyOf(stored)
+        .with(BenchResult::status, BenchResult.Status.PARTIAL)
+        .with(BenchResult::scenarios, rows)
+        .build();
   }
 
   @Test

@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.etcdbench.cli.console.Confirmation;
+import org.etcdbench.cli.console.Leftovers;
 import org.etcdbench.cli.console.PasswordPrompt;
+import org.etcdbench.cli.console.Screen;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.access.Credentials;
@@ -36,7 +39,15 @@ class AccessOptionsTest {
           asked.add(question);
           return Optional.of("of prompt");
         };
-    Surroundings surroundings = new Surroundings(environment, Path.of("."), Time.SYSTEM, prompt);
+    Surroundings surroundings =
+        new Surroundings(
+            environment,
+            Path.of("."),
+            Time.SYSTEM,
+            prompt,
+            new Leftovers(),
+            Confirmation.NOBODY,
+            Screen.NONE);
     Access first = any.access.access(surroundings);
     assertThat(any.access.access(surroundings)).isSameAs(first);
     return first;

@@ -15,7 +15,8 @@ class ConfirmationsTest {
       new Confirmations(List.of(Criterion.of(Slo.parse("p99<1s"))), 2, EACH);
 
   private void hold(double perSec, boolean overloaded) {
-    confirmations.add(new Trial(perSec, overloaded, List.of(new Lateness(300, 100_000, 0, 0, 0))));
+    confirmations.add(
+        new Trial(perSec, overloaded, List.of(new Lateness(300, 100_000, 0, 0, 0)), null));
   }
 
   @Test

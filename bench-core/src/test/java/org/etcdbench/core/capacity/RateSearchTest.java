@@ -177,7 +177,8 @@ class RateSearchTest {
   @QuickSystemTest
   void anOverloadThatDoesNotRecurDoesNotCapTheEstimate() {
     RateSearch search = RateSearch.near(Effort.STANDARD, TARGET, GUESS_PER_SEC, 1e6);
-    search.ended(new Trial(GUESS_PER_SEC, true, List.of(Lateness.NONE)), Duration.ofSeconds(11));
+    search.ended(
+        new Trial(GUESS_PER_SEC, true, List.of(Lateness.NONE), null), Duration.ofSeconds(11));
 
     Found found = run(search, queue());
 
@@ -197,7 +198,7 @@ class RateSearchTest {
       Duration length =
           Duration.ofSeconds(Math.min(longestSeconds, next.get().longest().toSeconds()));
       Lateness none = new Lateness((double) length.toSeconds(), 10_000, 0, 0, 0);
-      search.ended(new Trial(perSec, perSec > 1000, List.of(none)), length);
+      search.ended(new Trial(perSec, perSec > 1000, List.of(none), null), length);
       trials.add(new Proposal(perSec, length, length, next.get().reason()));
     }
     return trials;

@@ -29,7 +29,7 @@ class RequestTallyTest {
       long at = ms;
       boolean slow = Arrays.stream(slowMs).anyMatch(from -> at >= from && at < from + 50);
       tally.due(ms * MS);
-      tally.ended(ms * MS, true, slow ? 100 * MS : MS);
+      tally.ended(Operation.PUT, ms * MS, true, slow ? 100 * MS : MS);
     }
     return tally;
   }
@@ -62,7 +62,7 @@ class RequestTallyTest {
     for (long ms = 0; ms < 10_000; ms++) {
       tally.due(ms * MS);
       if (ms < 9990) {
-        tally.ended(ms * MS, true, ms < 9800 ? MS : 127 * MS);
+        tally.ended(Operation.PUT, ms * MS, true, ms < 9800 ? MS : 127 * MS);
       }
     }
 
@@ -79,8 +79,8 @@ class RequestTallyTest {
     tally.due(0);
     tally.due(MS);
     tally.due(2 * MS);
-    tally.ended(0, true, 5000 * MS);
-    tally.ended(MS, false, 10 * MS);
+    tally.ended(Operation.PUT, 0, true, 5000 * MS);
+    tally.ended(Operation.PUT, MS, false, 10 * MS);
 
     assertThat(tally.lateness(1000 * MS).get(0).share()).isCloseTo(1 / 3.0, within(1e-9));
   }
@@ -90,7 +90,7 @@ class RequestTallyTest {
     RequestTally tally = tally("p99<20ms");
     for (long ms = 0; ms < 10_000; ms++) {
       tally.due(ms * MS);
-      tally.ended(ms * MS, true, ms < 4000 ? MS : 30 * MS);
+      tally.ended(Operation.PUT, ms * MS, true, ms < 4000 ? MS : 30 * MS);
     }
 
     assertThat(tally.overloadedFor(3000 * MS)).isZero();
@@ -132,9 +132,9 @@ class RequestTallyTest {
     RequestTally own = new RequestTally(target, Duration.ofSeconds(1));
     RequestTally other = new RequestTally(target, Duration.ofSeconds(1));
     own.due(0);
-    own.ended(0, true, 1_000_000);
+    own.ended(Operation.PUT, 0, true, 1_000_000);
     other.due(0);
-    other.ended(0, true, 20_000_000);
+    other.ended(Operation.PUT, 0, true, 20_000_000);
 
     own.add(other.counts());
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import org.etcdbench.core.result.TrialVerdict;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Slo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +20,10 @@ class TrialTest {
   private static Trial withLate(double pct) {
     double lateSeconds = 20 * pct / 100;
     return new Trial(
-        1000, false, List.of(new Lateness(20, 20_000, 1, lateSeconds, lateSeconds * lateSeconds)));
+        1000,
+        false,
+        List.of(new Lateness(20, 20_000, 1, lateSeconds, lateSeconds * lateSeconds)),
+        null);
   }
 
   @ParameterizedTest
@@ -41,7 +45,7 @@ class TrialTest {
 
   @Test
   void tooFewRequestsCannotPass() {
-    Trial few = new Trial(10, false, List.of(new Lateness(20, 200, 0, 0, 0)));
+    Trial few = new Trial(10, false, List.of(new Lateness(20, 200, 0, 0, 0)), null);
 
     assertThat(few.outcome(target("p99<100ms"))).isEqualTo(TrialVerdict.UNDECIDED);
   }
@@ -52,7 +56,7 @@ class TrialTest {
     RequestTally tally = new RequestTally(target("p99<100ms"), Duration.ofSeconds(seconds));
     for (long ms = 0; ms < 10_000; ms++) {
       tally.due(ms * 1_000_000);
-      tally.ended(ms * 1_000_000, true, ms < 1000 ? 500_000_000 : 1_000_000);
+      tally.ended(Operation.PUT, ms * 1_000_000, true, ms < 1000 ? 500_000_000 : 1_000_000);
     }
 
     assertThat(

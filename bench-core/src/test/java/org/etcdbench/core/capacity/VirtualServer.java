@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.etcdbench.core.scenario.Operation;
 
 /** An M/M/1 queue in virtual time, whose capacity for p99 &lt; L is μ − ln 100 ÷ L. */
 final class VirtualServer {
@@ -56,7 +57,7 @@ final class VirtualServer {
       }
       long dueNs = Math.round((arrival - began) * 1e9);
       tally.due(dueNs);
-      tally.ended(dueNs, true, Math.round((serve(arrival) - arrival) * 1e9));
+      tally.ended(Operation.PUT, dueNs, true, Math.round((serve(arrival) - arrival) * 1e9));
     }
     long lastedNs = Math.round((now - began) * 1e9);
     boolean overloaded = decision.filter(TrialRule.Decision::overloaded).isPresent();
@@ -64,7 +65,7 @@ final class VirtualServer {
       slowUntil = now + slowSeconds;
     }
     freeAt = now;
-    return new Trial(proposal.perSec(), overloaded, tally.lateness(lastedNs));
+    return new Trial(proposal.perSec(), overloaded, tally.lateness(lastedNs), null);
   }
 
   private double serve(double arrival) {

@@ -51,7 +51,7 @@ class CaptureIT {
         maxBytes,
         usual ->
             usual.entrySet().stream()
-                .map(member -> new MetricsTarget(member.getKey(), member.getValue()))
+                .map(member -> new MetricsTarget(member.getKey(), member.getValue(), null))
                 .toList());
   }
 

@@ -3,7 +3,6 @@ package org.etcdbench.core.cause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,17 +20,19 @@ import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.QuorumRun;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
-import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.result.member.MemberEntry;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -125,8 +126,7 @@ class CausesTest {
   void hasNoneForAScenarioThatMeasuredNothing() {
     RunResult empty = samples.run(1, List.of());
 
-    assertThat(Causes.of(new ScenarioResult(PUT, List.of(empty), new Verdict(List.of()))))
-        .isEmpty();
+    assertThat(Causes.of(ResultParts.row(PUT, List.of(empty), new Verdict(List.of())))).isEmpty();
   }
 
   @Test
@@ -194,10 +194,8 @@ class CausesTest {
     RunResult run = run(PUT, watched.machine(96, 0).observations());
     List<IterationResult> busy = new ArrayList<>();
     for (IterationResult i : run.iterations()) {
-      GeneratorResult own = new GeneratorResult(1_000_000_000, 200_000_000, 10, 100, null, null);
-      busy.add(
-          new IterationResult(
-              i.kind(), i.index(), i.startedAt(), i.windowNs(), i.outcomes(), Map.of(), 0, own));
+      GeneratorResult own = ResultParts.generator(1_000_000_000, 200_000_000, 10, 100, null, null);
+      busy.add(RecordBuilder.copyOf(i).with(IterationResult::generator, own).build());
     }
 
     return cause(PUT, with(run, before, busy));
@@ -359,17 +357,7 @@ class CausesTest {
   /** Writes of 100 clients, which take 30 ms. */
   private Cause ofManyClients(ObservationsBuilder watched) {
     Scenario clients =
-        new Scenario(
-            3,
-            PUT.driver(),
-            PUT.operation(),
-            null,
-            PUT.target(),
-            new ClosedLoad(100, 100),
-            PUT.data(),
-            PUT.warmup(),
-            PUT.measurement(),
-            PUT.timeout());
+        ScenarioBuilder.copyOf(PUT).members(3).load(new ClosedLoad(100, 100)).build();
     return cause(clients, observed(samples.run(clients, 1, 30, 0), watched.observations()));
   }
 
@@ -425,7 +413,7 @@ class CausesTest {
                 .measuredRoundTrips(0.36, 0.5)
                 .observations());
     QuorumRun table =
-        QuorumRun.of(new ScenarioResult(PUT, List.of(run), new Verdict(List.of()))).get(0);
+        QuorumRun.of(ResultParts.row(PUT, List.of(run), new Verdict(List.of()))).get(0);
 
     assertThat(cause(PUT, run).kind()).isEqualTo(Kind.NONE);
     assertThat(cause(PUT, run).indicator(Indicator.QUORUM_ROUND_TRIP_MS)).hasValue(0.36);
@@ -681,19 +669,14 @@ class CausesTest {
     List<IterationResult> iterations = new ArrayList<>();
     for (IterationResult i : run.iterations()) {
       iterations.add(
-          new IterationResult(
-              i.kind(),
-              i.index(),
-              i.startedAt(),
-              i.windowNs(),
-              i.outcomes(),
-              Map.of(text, 1L),
-              0,
-              null));
+          RecordBuilder.copyOf(i)
+              .with(IterationResult::errorTexts, Map.of(text, 1L))
+              .with(IterationResult::generator, null)
+              .build());
     }
     RunResult failed = with(run, ClusterSnapshot.NONE, iterations);
     Finding errors = new Finding(Code.ERRORS, "3 of 1500 requests failed");
-    return Causes.of(new ScenarioResult(PUT, List.of(failed), new Verdict(List.of(errors))))
+    return Causes.of(ResultParts.row(PUT, List.of(failed), new Verdict(List.of(errors))))
         .orElseThrow();
   }
 
@@ -703,17 +686,11 @@ class CausesTest {
 
   private static RunResult with(
       RunResult run, ClusterSnapshot before, List<IterationResult> iterations) {
-    return new RunResult(
-        1,
-        1,
-        Instant.EPOCH,
-        "",
-        List.of(),
-        before,
-        ClusterSnapshot.NONE,
-        iterations,
-        run.observed(),
-        run.findings());
+    return ResultParts.run(iterations)
+        .with(RunResult::before, before)
+        .with(RunResult::observed, run.observed())
+        .with(RunResult::findings, run.findings())
+        .build();
   }
 
   @Test
@@ -766,8 +743,7 @@ class CausesTest {
   @Test
   void doesNotGuessTheQuorumOfUnmonitoredMembers() {
     ObservationsBuilder watched = ObservationsBuilder.members(3).syncs(2, 9, 1.5).syncs(3, 9, 2.5);
-    MemberStatus other =
-        new MemberStatus("m4", "http://m4", "4", "3.5.16", false, false, 2, 9, 9, 1, 1, List.of());
+    MemberStatus other = ResultParts.member("m4", "http://m4", "4").build();
     ClusterSnapshot before =
         new ClusterSnapshot(null, statuses(3).members(), List.of(other), List.of(), null, null, "");
 
@@ -822,9 +798,7 @@ class CausesTest {
   private static ClusterSnapshot statuses(int count) {
     List<MemberStatus> members = new ArrayList<>();
     for (int i = 1; i <= count; i++) {
-      members.add(
-          new MemberStatus(
-              "m" + i, "http://m" + i, "" + i, "3.5.16", false, false, 2, 9, 9, 1, 1, List.of()));
+      members.add(ResultParts.member("m" + i, "http://m" + i, "" + i).build());
     }
     return ClusterSnapshot.of(members);
   }
@@ -839,7 +813,13 @@ class CausesTest {
             "m3", "http://127.0.0.1:1/metrics", null, null, 0, 9, "refused", false, Map.of()));
 
     Cause cause =
-        cause(PUT, run(PUT, new Observations(members, List.of(), null, two.machine(), null)));
+        cause(
+            PUT,
+            run(
+                PUT,
+                ResultParts.observations(members)
+                    .with(Observations::machine, two.machine())
+                    .build()));
 
     assertThat(cause.indicator(Indicator.QUORUM_FSYNC_MEAN_MS)).isEmpty();
     assertThat(cause.indicator(Indicator.FSYNC_MEAN_MS)).isPresent();
@@ -852,8 +832,7 @@ class CausesTest {
   private static Cause cause(Scenario scenario, RunResult... runs) {
     List<Finding> findings =
         List.of(runs).stream().flatMap(run -> run.findings().stream()).toList();
-    return Causes.of(new ScenarioResult(scenario, List.of(runs), new Verdict(findings)))
-        .orElseThrow();
+    return Causes.of(ResultParts.row(scenario, List.of(runs), new Verdict(findings))).orElseThrow();
   }
 
   private RunResult run(Scenario scenario, @Nullable Observations observed, Finding... findings) {
@@ -861,16 +840,6 @@ class CausesTest {
   }
 
   private static RunResult observed(RunResult run, @Nullable Observations observed) {
-    return new RunResult(
-        run.run(),
-        run.position(),
-        run.startedAt(),
-        run.keyPrefix(),
-        run.pinned(),
-        run.before(),
-        run.after(),
-        run.iterations(),
-        observed,
-        run.findings());
+    return RecordBuilder.copyOf(run).with(RunResult::observed, observed).build();
   }
 }

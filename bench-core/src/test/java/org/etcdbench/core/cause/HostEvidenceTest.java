@@ -7,10 +7,11 @@ import java.util.stream.IntStream;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.HostUse;
 import org.etcdbench.core.result.MemberHost;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
-import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Scenario;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -36,20 +37,15 @@ class HostEvidenceTest {
   private RunResult run(
       ObservationsBuilder metrics, List<String> pinned, int firstHost, HostUse... uses) {
     RunResult run = samples.run(PUT, 1, 40, 0);
-    return new RunResult(
-            1,
-            run.position(),
-            run.startedAt(),
-            "",
-            pinned,
-            run.before(),
-            run.after(),
-            run.iterations(),
-            metrics.observations(),
-            List.of())
+    return RecordBuilder.copyOf(run)
+        .with(RunResult::run, 1)
+        .with(RunResult::pinned, pinned)
+        .with(RunResult::observed, metrics.observations())
+        .with(RunResult::findings, List.of())
+        .build()
         .at(
             IntStream.range(0, uses.length)
-                .mapToObj(i -> new MemberHost("m" + (i + 1), "h" + (firstHost + i), uses[i]))
+                .mapToObj(i -> new MemberHost("m" + (i + 1), "h" + (firstHost + i), uses[i], null))
                 .toList());
   }
 
@@ -58,7 +54,7 @@ class HostEvidenceTest {
   }
 
   private static Cause cause(RunResult... runs) {
-    return Causes.of(new ScenarioResult(PUT, List.of(runs), new Verdict(List.of()))).orElseThrow();
+    return Causes.of(ResultParts.row(PUT, List.of(runs), new Verdict(List.of()))).orElseThrow();
   }
 
   @Test

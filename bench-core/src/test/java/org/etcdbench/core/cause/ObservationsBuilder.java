@@ -16,6 +16,7 @@ import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.MetricReading.Bucket;
 import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.RoundTrips;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +29,7 @@ final class ObservationsBuilder {
   private final List<String> here = new ArrayList<>();
   private Duration length = Duration.ofSeconds(10);
   private @Nullable RoundTrips roundTrips;
-  private @Nullable MachineUse machine = new MachineUse(2, 30, 0);
+  private @Nullable MachineUse machine = new MachineUse(2, 30, 0, null);
 
   /** Members m1, the leader, to mN; each syncs 1000 times in 1 ms and commits in 2 ms. */
   static ObservationsBuilder members(int count) {
@@ -54,7 +55,7 @@ final class ObservationsBuilder {
   }
 
   ObservationsBuilder machine(double busyPct, double stolenPct) {
-    machine = new MachineUse(2, busyPct, stolenPct);
+    machine = new MachineUse(2, busyPct, stolenPct, null);
     return this;
   }
 
@@ -143,7 +144,7 @@ final class ObservationsBuilder {
     for (int i = 0; i < ms.length; i++) {
       byName.put("m" + (i + 2), ms[i]);
     }
-    roundTrips = new RoundTrips("m1", byName, 0.2);
+    roundTrips = new RoundTrips("m1", byName, 0.2, null);
     return this;
   }
 
@@ -166,6 +167,11 @@ final class ObservationsBuilder {
           new MemberMetrics(
               "m" + (i + 1), url, FROM, FROM.plus(length), 11, 0, null, false, members.get(i)));
     }
-    return new Observations(all, logs, null, machine, null, here, roundTrips, null);
+    return ResultParts.observations(all)
+        .with(Observations::logs, logs)
+        .with(Observations::machine, machine)
+        .with(Observations::membersHere, here)
+        .with(Observations::roundTrips, roundTrips)
+        .build();
   }
 }

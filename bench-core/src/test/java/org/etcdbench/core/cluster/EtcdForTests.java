@@ -17,9 +17,12 @@ import org.etcdbench.core.cluster.binary.EtcdNotFoundException;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.cluster.local.LocalSecurity;
 import org.etcdbench.core.cluster.local.LocalSettings;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.scenario.MemberMachine;
+import org.etcdbench.core.scenario.Pairing;
 import org.etcdbench.core.scenario.PeerDelay;
+import org.etcdbench.core.scenario.WhatIf;
 import org.etcdbench.core.tier.Components;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.extension.AnnotatedElementContext;
@@ -105,12 +108,19 @@ public final class EtcdForTests {
 
   /** Returns settings for members that sync, for tests of disks and their metrics. */
   public static LocalSettings syncing(EtcdBinary etcd, Path workRoot, String... etcdArgs) {
-    return new LocalSettings(
+    return plain(
         etcd.path(),
         "etcd " + etcd.version() + ", " + etcd.origin(),
         List.of(etcdArgs),
         workRoot,
         workRoot("logs-of-" + workRoot.getFileName()).resolve("failed"));
+  }
+
+  /** Returns settings for plain members that share the machine. */
+  public static LocalSettings plain(
+      Path etcd, String origin, List<String> args, Path workRoot, Path failedLogs) {
+    return new LocalSettings(
+        etcd, origin, args, workRoot, failedLogs, null, MemberMachine.SHARED, Map.of());
   }
 
   /** Returns settings for secured members, with a low bcrypt cost for fast logins. */
@@ -119,20 +129,19 @@ public final class EtcdForTests {
     List<String> args = new ArrayList<>(List.of("--bcrypt-cost=4"));
     args.addAll(List.of(etcdArgs));
     LocalSettings open = settings(etcd, workRoot, args.toArray(String[]::new));
-    return new LocalSettings(
-        open.etcd(), open.origin(), open.args(), workRoot, open.failedLogs(), security);
+    return RecordBuilder.copyOf(open)
+        .with(LocalSettings::workRoot, workRoot)
+        .with(LocalSettings::security, security)
+        .build();
   }
 
   /** Returns a copy of the settings with a peer delay. */
   public static LocalSettings apart(LocalSettings near, PeerDelay delay) {
-    return new LocalSettings(
-        near.etcd(),
-        near.origin(),
-        near.args(),
-        near.workRoot(),
-        near.failedLogs(),
-        near.security(),
-        new MemberMachine(CpuShare.Rule.SHARED, delay));
+    return RecordBuilder.copyOf(near)
+        .with(
+            LocalSettings::machine,
+            new MemberMachine(CpuShare.Rule.SHARED, delay, Pairing.SIMULTANEOUS, WhatIf.NONE))
+        .build();
   }
 
   /** Returns a provider that uses any available etcd and the named work root. */

@@ -10,9 +10,11 @@ import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.driver.Completion;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
+import org.etcdbench.core.driver.DriverSamples;
 import org.etcdbench.core.driver.DriverSettings;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.driver.TlsProvider;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenarios;
@@ -54,7 +56,7 @@ class LoopbackClusterIT {
     puts.fill(put, 7);
 
     try (LoopbackCluster cluster = LoopbackCluster.start(NAMES);
-        Driver driver = Drivers.open(kind, new DriverSettings(Duration.ofSeconds(5)))) {
+        Driver driver = Drivers.open(kind, DriverSamples.settings(Duration.ofSeconds(5)))) {
       cluster.prefill(1, key -> new byte[8], value -> new byte[256]);
       try (Connection connection = driver.connect(cluster.endpoints().get(2))) {
         connection.ready().toCompletableFuture().get(10, TimeUnit.SECONDS);
@@ -88,7 +90,11 @@ class LoopbackClusterIT {
             Drivers.open(
                 DriverKind.LEAN,
                 new DriverSettings(
-                    Duration.ofSeconds(30), cluster.access(), cluster.tokens(), "k"));
+                    Duration.ofSeconds(30),
+                    cluster.access(),
+                    cluster.tokens(),
+                    "k",
+                    TlsProvider.JDK));
         Connection connection = driver.connect(cluster.endpoints().get(0))) {
       connection.ready().toCompletableFuture().get(30, TimeUnit.SECONDS);
 

@@ -9,6 +9,7 @@ import java.util.List;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.KeyOrder;
+import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.core.workload.Keys;
 import org.etcdbench.core.workload.Values;
@@ -60,7 +61,7 @@ class PrefillIT {
     "3,1500000"
   })
   void writesExactlyTheseKeysWithTheirValues(int count, int valueSize) throws Exception {
-    Data data = new Data(9, valueSize, count, KeyOrder.SEQUENTIAL, 7);
+    Data data = Scenarios.data(9, valueSize, count, KeyOrder.SEQUENTIAL, 7);
     Keys keys = new Keys("", data);
     Values values = new Values(data);
 

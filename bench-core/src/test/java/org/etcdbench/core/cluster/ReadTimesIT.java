@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.etcdbench.core.Await;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.cluster.local.LocalSettings;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.scenario.MemberDelays;
 import org.etcdbench.core.scenario.MemberMachine;
@@ -41,14 +42,12 @@ class ReadTimesIT {
             MemberDelays.NONE,
             "m1");
     return LocalClusters.prepare(
-        new LocalSettings(
-            plain.etcd(),
-            plain.origin(),
-            plain.args(),
-            directory,
-            plain.failedLogs(),
-            null,
-            new MemberMachine(CpuShare.Rule.SHARED, apart, Pairing.ALTERNATING, slow)),
+        RecordBuilder.copyOf(plain)
+            .with(LocalSettings::workRoot, directory)
+            .with(
+                LocalSettings::machine,
+                new MemberMachine(CpuShare.Rule.SHARED, apart, Pairing.ALTERNATING, slow))
+            .build(),
         Time.SYSTEM);
   }
 

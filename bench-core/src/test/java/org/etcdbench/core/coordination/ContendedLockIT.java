@@ -34,7 +34,7 @@ class ContendedLockIT {
       CoordinatedLoad load = new CoordinatedLoad(cluster, DriverKind.LEAN, Duration.ofMinutes(1));
 
       Measured measured =
-          load.run(Operation.LOCK, clients, 1, new IterationLength.Requests(handovers));
+          load.run(Operation.LOCK, clients, 1, new IterationLength.Requests(handovers, false));
 
       assertThat(measured.broken()).isEmpty();
       long releases = raw.counter("etcd_mvcc_delete_total");

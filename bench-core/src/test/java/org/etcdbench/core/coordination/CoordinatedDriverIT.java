@@ -43,7 +43,7 @@ class CoordinatedDriverIT {
   }
 
   private static IterationLength requests(int count) {
-    return new IterationLength.Requests(count);
+    return new IterationLength.Requests(count, false);
   }
 
   private static long leases() throws Exception {

@@ -7,20 +7,23 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.driver.Connection;
+import org.etcdbench.core.driver.DriverSamples;
 import org.etcdbench.core.driver.DriverSettings;
 import org.etcdbench.core.driver.Drivers;
+import org.etcdbench.core.load.LimitSamples;
 import org.etcdbench.core.load.Limits;
+import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.load.Loops;
 import org.etcdbench.core.scenario.ClosedLoad;
-import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.Scenarios;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Workload;
 
@@ -48,19 +51,19 @@ record CoordinatedLoad(Cluster cluster, DriverKind driver, Duration ttl) {
       throws Exception {
     Iterations once = new Iterations(1, length);
     Scenario scenario =
-        new Scenario(
-            3,
-            driver,
-            operation,
-            null,
-            Target.LEADER,
-            new ClosedLoad(1, clients),
-            new Data(8, 0, names, KeyOrder.SEQUENTIAL, 1),
-            new Iterations(0, length),
-            once,
-            TIMEOUT);
+        new ScenarioBuilder()
+            .members(3)
+            .driver(driver)
+            .operation(operation)
+            .ttl(operation.hasLeases() ? Scenario.defaultTtl(operation) : null)
+            .load(new ClosedLoad(1, clients))
+            .data(Scenarios.data(8, 0, names, KeyOrder.SEQUENTIAL, 1))
+            .warmup(new Iterations(0, length))
+            .measurement(once)
+            .timeout(TIMEOUT)
+            .build();
     String leader = cluster.control().leadership().leader();
-    DriverSettings settings = new DriverSettings(TIMEOUT, cluster.access(), cluster.tokens());
+    DriverSettings settings = DriverSamples.settings(TIMEOUT, cluster.access(), cluster.tokens());
     try (CoordinatedDriver coordinated =
         new CoordinatedDriver(Drivers.open(driver, settings), ttl, true, Time.SYSTEM)) {
       List<Connection> connections = new ArrayList<>();
@@ -70,9 +73,9 @@ record CoordinatedLoad(Cluster cluster, DriverKind driver, Duration ttl) {
             .map(coordinated::connect)
             .forEach(connections::add);
         connections.get(0).ready().toCompletableFuture().get(10, TimeUnit.SECONDS);
-        Limits limits = new Limits(TIMEOUT, Duration.ofMinutes(1), Optional::empty);
+        Limits limits = LimitSamples.of(TIMEOUT, Duration.ofMinutes(1), Optional::empty);
         LoopResult result =
-            new Loops(Time.SYSTEM, scenario, new Workload(scenario, "/test/"), 1)
+            new Loops(Time.SYSTEM, scenario, new Workload(scenario, "/test/"), 1, LoadWatch.NONE)
                 .measurement(connections, length, 1, limits)
                 .run()
                 .get(0);

@@ -17,7 +17,7 @@ import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.cluster.local.LocalSettings;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
-import org.etcdbench.core.driver.DriverSettings;
+import org.etcdbench.core.driver.DriverSamples;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.driver.coordination.Coordinator;
@@ -83,11 +83,12 @@ class MassExpiryIT {
   private static Expirations end(int count, DriverKind kind) throws Exception {
     Expirations seen = new Expirations();
     BrokenPromises broken = new BrokenPromises();
-    try (Driver driver = Drivers.open(kind, new DriverSettings(Duration.ofSeconds(10)));
+    try (Driver driver = Drivers.open(kind, DriverSamples.settings(Duration.ofSeconds(10)));
         Connection connection = driver.connect(leader)) {
       connection.ready().toCompletableFuture().get(10, TimeUnit.SECONDS);
       try (MassExpiry expiry =
-          new MassExpiry(connection.coordinator(), TTL, "/expiry/", seen, broken, Time.SYSTEM)) {
+          new MassExpiry(
+              List.of(connection.coordinator()), TTL, "/expiry/", seen, broken, Time.SYSTEM)) {
         while (!expiry.holdMore(count)) {
           // Keep granting until the target is reached.
         }
@@ -144,12 +145,18 @@ class MassExpiryIT {
       String prefix, Duration after, Expirations seen, BrokenPromises broken) throws Exception {
     ManualTime time = new ManualTime();
     try (RawEtcd raw = new RawEtcd(leader);
-        Driver driver = Drivers.open(DriverKind.LEAN, new DriverSettings(Duration.ofSeconds(10)));
+        Driver driver =
+            Drivers.open(DriverKind.LEAN, DriverSamples.settings(Duration.ofSeconds(10)));
         Connection connection = driver.connect(leader);
         Coordinator other = connection.coordinator();
         MassExpiry expiry =
             new MassExpiry(
-                connection.coordinator(), Duration.ofHours(1), prefix, seen, broken, time)) {
+                List.of(connection.coordinator()),
+                Duration.ofHours(1),
+                prefix,
+                seen,
+                broken,
+                time)) {
       seen.left = expiry::left;
       expiry.holdMore(1);
       expiry.letGo();
@@ -186,12 +193,18 @@ class MassExpiryIT {
     Expirations seen = new Expirations();
     BrokenPromises broken = new BrokenPromises();
     try (RawEtcd raw = new RawEtcd(leader);
-        Driver driver = Drivers.open(DriverKind.LEAN, new DriverSettings(Duration.ofSeconds(10)));
+        Driver driver =
+            Drivers.open(DriverKind.LEAN, DriverSamples.settings(Duration.ofSeconds(10)));
         Connection connection = driver.connect(leader)) {
       long before = raw.leases();
       try (MassExpiry expiry =
           new MassExpiry(
-              connection.coordinator(), Duration.ofHours(1), "/kept/", seen, broken, Time.SYSTEM)) {
+              List.of(connection.coordinator()),
+              Duration.ofHours(1),
+              "/kept/",
+              seen,
+              broken,
+              Time.SYSTEM)) {
         expiry.holdMore(50);
         expiry.letGo();
         assertThat(raw.under("/kept/")).hasSize(50);

@@ -24,6 +24,7 @@ import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.driver.Completion;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
+import org.etcdbench.core.driver.DriverSamples;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.driver.internal.calls.CallSequence;
 import org.etcdbench.core.driver.internal.calls.StmCalls;
@@ -34,7 +35,6 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RunListener;
-import org.etcdbench.core.run.internal.load.ScenarioDrivers;
 import org.etcdbench.core.run.internal.scenario.ScenarioRuns;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
@@ -85,7 +85,7 @@ class StmIT {
   }
 
   private static Driver lean(Plan plan) {
-    return ScenarioDrivers.open(plan.scenarios().get(0), cluster, true, Time.SYSTEM);
+    return DriverSamples.open(plan.scenarios().get(0), cluster, true);
   }
 
   /**

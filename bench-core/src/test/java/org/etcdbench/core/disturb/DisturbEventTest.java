@@ -36,7 +36,8 @@ class DisturbEventTest {
   void namesTheVersionOfAnUpgrade() {
     assertThat(DisturbEvent.parse("upgrade=v3.5.16@1m"))
         .isEqualTo(
-            new DisturbEvent(Action.UPGRADE, "", "3.5.16", new When.At(Duration.ofMinutes(1))));
+            new DisturbEvent(
+                Action.UPGRADE, "", "3.5.16", new When.At(Duration.ofMinutes(1)), null, null));
   }
 
   @ParameterizedTest

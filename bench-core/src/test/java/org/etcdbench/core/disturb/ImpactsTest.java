@@ -30,7 +30,7 @@ class ImpactsTest {
     }
     steady(12 * S, 30 * S, log);
 
-    RequestImpact impact = new Impacts(Operation.PUT, log).of(0, 10 * S, 30 * S);
+    RequestImpact impact = impact(Operation.PUT, log, 10 * S, 30 * S);
 
     // the gap runs from the last response before the election to the first one after it
     assertThat(impact.gapMs()).isCloseTo(2000, within(3.0));
@@ -48,7 +48,7 @@ class ImpactsTest {
   void noticesNothingWhereNothingHappens() {
     RequestLog log = steady(0, 30 * S, new RequestLog());
 
-    RequestImpact impact = new Impacts(Operation.PUT, log).of(0, 10 * S, 30 * S);
+    RequestImpact impact = impact(Operation.PUT, log, 10 * S, 30 * S);
 
     assertThat(impact.gapMs()).isLessThan(4);
     assertThat(impact.failed()).isZero();
@@ -62,7 +62,7 @@ class ImpactsTest {
       log.add("m1", dueNs, Outcome.UNAVAILABLE, MS);
     }
 
-    RequestImpact impact = new Impacts(Operation.PUT, log).of(0, 10 * S, 30 * S);
+    RequestImpact impact = impact(Operation.PUT, log, 10 * S, 30 * S);
 
     assertThat(impact.gapMs()).isCloseTo(20_000, within(3.0));
     assertThat(impact.recovery()).isEmpty();
@@ -73,7 +73,7 @@ class ImpactsTest {
   void givesNoPercentileOfFewRequests() {
     RequestLog log = steady(0, S / 2, new RequestLog());
 
-    assertThat(new Impacts(Operation.RANGE, log).of(0, S / 2, S).p99Before()).isEmpty();
+    assertThat(impact(Operation.RANGE, log, S / 2, S).p99Before()).isEmpty();
   }
 
   @Test
@@ -84,6 +84,11 @@ class ImpactsTest {
       log.add("m" + i % 3, i * MS, down ? Outcome.UNAVAILABLE : Outcome.OK, (1 + i % 10) * MS);
     }
 
-    assertThat(new Impacts(Operation.PUT, log).of(0, 10 * S, 30 * S).recovery()).hasValue(0.0);
+    assertThat(impact(Operation.PUT, log, 10 * S, 30 * S).recovery()).hasValue(0.0);
+  }
+
+  private static RequestImpact impact(
+      Operation operation, RequestLog log, long atNs, long untilNs) {
+    return new Impacts(operation, log, null).of(new Span(0, atNs), 0, atNs, untilNs, "");
   }
 }

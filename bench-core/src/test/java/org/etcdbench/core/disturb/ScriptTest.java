@@ -11,7 +11,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ScriptTest {
   private static void check(int members, String... events) {
-    Script.parse(List.of(events)).check(members, false);
+    Script.parse(List.of(events))
+        .check(members, false, new Script.JoinRules(Integer.MAX_VALUE, true));
   }
 
   @Test
@@ -33,10 +34,11 @@ class ScriptTest {
   void refusesQuorumLossUnlessAllowed() {
     Script script = Script.parse(List.of("kill-leader@20s", "kill-leader@40s"));
 
-    assertThatThrownBy(() -> script.check(3, false))
+    assertThatThrownBy(() -> script.check(3, false, new Script.JoinRules(Integer.MAX_VALUE, true)))
         .hasMessageContaining("kill-leader@40s would leave 1 of 3 voters")
         .hasMessageContaining("--allow-quorum-loss");
-    assertThatCode(() -> script.check(3, true)).doesNotThrowAnyException();
+    assertThatCode(() -> script.check(3, true, new Script.JoinRules(Integer.MAX_VALUE, true)))
+        .doesNotThrowAnyException();
   }
 
   @ParameterizedTest

@@ -151,7 +151,7 @@ class AccessIT {
   }
 
   private static Driver driver(DriverKind kind, Cluster cluster) {
-    return Drivers.open(kind, new DriverSettings(TIMEOUT, cluster.access(), cluster.tokens()));
+    return Drivers.open(kind, DriverSamples.settings(TIMEOUT, cluster.access(), cluster.tokens()));
   }
 
   private static byte[] bytes(String text) {

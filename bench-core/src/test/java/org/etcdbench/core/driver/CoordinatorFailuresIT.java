@@ -80,7 +80,7 @@ class CoordinatorFailuresIT {
             .addService(new Watches())
             .build()
             .start();
-    driver = Drivers.open(kind, new DriverSettings(timeout, Access.OPEN, new ChangingTokens()));
+    driver = Drivers.open(kind, DriverSamples.settings(timeout, Access.OPEN, new ChangingTokens()));
     connection =
         DriverContract.ready(
             driver, Endpoint.of(URI.create("http://127.0.0.1:" + member.getPort())));

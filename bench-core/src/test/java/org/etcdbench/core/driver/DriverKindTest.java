@@ -32,7 +32,7 @@ class DriverKindTest {
 
   @Test
   void needsATimeout() {
-    assertThatThrownBy(() -> new DriverSettings(Duration.ZERO))
+    assertThatThrownBy(() -> DriverSamples.settings(Duration.ZERO))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith("timeout must be > 0, got: ");
   }

@@ -16,6 +16,7 @@ import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.workload.Request;
 import org.etcdbench.core.workload.RequestSamples;
 import org.etcdbench.core.workload.Workload;
@@ -46,10 +47,10 @@ class DriversAgreeIT {
   }
 
   private static Trace trace(DriverKind kind, Endpoint member) throws Exception {
-    Data data = new Data(12, 100, KEYS, KeyOrder.SEQUENTIAL, 7);
+    Data data = Scenarios.data(12, 100, KEYS, KeyOrder.SEQUENTIAL, 7);
     Workload workload = new Workload(EtcdDriverContract.putsOf(data), "/agree/");
     try (RawEtcd raw = new RawEtcd(member);
-        Driver driver = Drivers.open(kind, new DriverSettings(TIMEOUT));
+        Driver driver = Drivers.open(kind, DriverSamples.settings(TIMEOUT));
         Connection connection = DriverContract.ready(driver, member)) {
       raw.deleteAll();
       long before = raw.revision();

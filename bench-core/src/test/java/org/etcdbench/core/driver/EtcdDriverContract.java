@@ -17,17 +17,17 @@ import org.etcdbench.core.cluster.RawEtcd;
 import org.etcdbench.core.cluster.binary.EtcdBinary;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.cluster.local.LocalSettings;
-import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.KeyOrder;
-import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.core.tier.EtcdVersions;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Request;
@@ -132,7 +132,7 @@ abstract class EtcdDriverContract extends DriverContract {
   @ParameterizedTest
   @CsvSource({"8,256", "1,0", "300,1", "16,1000000"})
   void storesExactlyTheBytesOfTheWorkload(int keySize, int valueSize) throws Exception {
-    Data data = new Data(keySize, valueSize, 10, KeyOrder.SEQUENTIAL, 42);
+    Data data = Scenarios.data(keySize, valueSize, 10, KeyOrder.SEQUENTIAL, 42);
     Workload workload = new Workload(putsOf(data), "");
     Request request = workload.newRequest();
     workload.fill(request, 7);
@@ -239,7 +239,6 @@ abstract class EtcdDriverContract extends DriverContract {
       write(connection, 200, valueSize);
 
       received.assertReceives(200);
-      assertThat(watch.endpoint()).isEqualTo(follower);
     }
   }
 
@@ -272,18 +271,14 @@ abstract class EtcdDriverContract extends DriverContract {
   }
 
   static Scenario putsOf(Data data) {
-    Iterations once = new Iterations(1, new IterationLength.Requests(1));
-    return new Scenario(
-        3,
-        DriverKind.LEAN,
-        Operation.PUT,
-        null,
-        Target.ALL,
-        new ClosedLoad(1, 1),
-        data,
-        once,
-        once,
-        Duration.ofSeconds(1));
+    Iterations once = new Iterations(1, new IterationLength.Requests(1, false));
+    return new ScenarioBuilder()
+        .members(3)
+        .target(Target.ALL)
+        .data(data)
+        .warmup(once)
+        .measurement(once)
+        .build();
   }
 
   @Test

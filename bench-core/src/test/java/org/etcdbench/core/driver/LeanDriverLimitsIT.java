@@ -69,7 +69,7 @@ class LeanDriverLimitsIT {
   }
 
   private Driver driver() {
-    return Drivers.open(DriverKind.LEAN, new DriverSettings(TIMEOUT));
+    return Drivers.open(DriverKind.LEAN, DriverSamples.settings(TIMEOUT));
   }
 
   private Endpoint member() {

@@ -43,12 +43,12 @@ class LeanDriverTest {
   }
 
   private static Driver driver(int maxStreams) {
-    return new LeanDriver(new DriverSettings(TIMEOUT), maxStreams);
+    return new LeanDriver(DriverSamples.settings(TIMEOUT), maxStreams);
   }
 
   private static Driver driver(TlsMaterial tls) {
     return new LeanDriver(
-        new DriverSettings(TIMEOUT, new Access(tls, null), Tokens.NONE), Peer.ALL_STREAMS);
+        DriverSamples.settings(TIMEOUT, new Access(tls, null), Tokens.NONE), Peer.ALL_STREAMS);
   }
 
   /** An in-memory KV service on grpc-java. */

@@ -40,7 +40,7 @@ class LeanWatchIT {
             LocalClusters.prepare(
                 EtcdForTests.settings(EtcdForTests.any(), directory), Time.SYSTEM);
         Cluster cluster = clusters.open(1, "watched");
-        Driver driver = new LeanDriver(new DriverSettings(Duration.ofHours(1)))) {
+        Driver driver = new LeanDriver(DriverSamples.settings(Duration.ofHours(1)))) {
       WeakReference<WatchConnection> watch = closedWatch(driver, cluster.endpoints().get(0));
 
       Await.until(

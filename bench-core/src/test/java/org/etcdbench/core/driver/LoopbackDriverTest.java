@@ -14,7 +14,7 @@ class LoopbackDriverTest extends DriverContract {
 
   @Override
   Driver driver(Duration timeout) {
-    return Drivers.open(DriverKind.LOOPBACK, new DriverSettings(timeout));
+    return Drivers.open(DriverKind.LOOPBACK, DriverSamples.settings(timeout));
   }
 
   @Override

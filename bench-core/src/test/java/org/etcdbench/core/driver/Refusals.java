@@ -40,7 +40,7 @@ final class Refusals {
             access,
             MemberFacts.NONE,
             Time.SYSTEM);
-    saysSo(existing::size, words);
+    saysSo(existing::statuses, words);
   }
 
   private static void saysSo(ThrowingCallable call, String... words) {

@@ -33,7 +33,7 @@ class SlowConnectionIT {
   void opensAConnectionThatTakesLongerThanTheTimeoutAndThenAppliesTheTimeout() throws Exception {
     try (ProgrammedServer server = ProgrammedServer.start(Programs.prompt());
         SlowLink link = SlowLink.to(server.endpoint().uri());
-        Driver driver = Drivers.open(kind, new DriverSettings(TIMEOUT))) {
+        Driver driver = Drivers.open(kind, DriverSamples.settings(TIMEOUT))) {
       link.delayConnections(SLOW);
 
       try (Connection connection = DriverContract.ready(driver, Endpoint.of(link.url()))) {
@@ -49,7 +49,7 @@ class SlowConnectionIT {
   @SystemTest
   void givesUpAServerThatNeverRespondsAfterTenSeconds() throws Exception {
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        Driver driver = Drivers.open(kind, new DriverSettings(TIMEOUT))) {
+        Driver driver = Drivers.open(kind, DriverSamples.settings(TIMEOUT))) {
       URI url = URI.create("http://127.0.0.1:" + silent.getLocalPort());
       long startedNs = Time.SYSTEM.nanoTime();
 

@@ -47,7 +47,7 @@ class TokenLifetimeIT {
   }
 
   private static Driver driver(DriverKind kind, Cluster cluster) {
-    return Drivers.open(kind, new DriverSettings(TIMEOUT, cluster.access(), cluster.tokens()));
+    return Drivers.open(kind, DriverSamples.settings(TIMEOUT, cluster.access(), cluster.tokens()));
   }
 
   private static Duration sinceNs(long startNs) {

@@ -23,7 +23,7 @@ import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.driver.Driver;
-import org.etcdbench.core.driver.DriverSettings;
+import org.etcdbench.core.driver.DriverSamples;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.driver.StorageClient;
@@ -61,7 +61,8 @@ class RequestShapesIT {
 
   private static void imitate(Endpoint member) {
     byte[] key = "/imitated/key".getBytes(StandardCharsets.UTF_8);
-    try (Driver driver = Drivers.open(DriverKind.LEAN, new DriverSettings(Duration.ofSeconds(30)));
+    try (Driver driver =
+            Drivers.open(DriverKind.LEAN, DriverSamples.settings(Duration.ofSeconds(30)));
         ApiServer server =
             new ApiServer(
                 1, driver.storage(member), driver.connect(member), List.of(), "/imitated/", false);

@@ -61,7 +61,7 @@ class ClosedKnownAnswersTest {
             rounds ->
                 Stream.of(
                     millis(Math.max(10, rounds * latencyMs)),
-                    new IterationLength.Requests((long) Math.ceil(rounds * clients))))
+                    new IterationLength.Requests((long) Math.ceil(rounds * clients), false)))
         .toList();
   }
 
@@ -90,7 +90,7 @@ class ClosedKnownAnswersTest {
   }
 
   static Stream<IterationLength> fiveMeanLatencies() {
-    return Stream.of(millis(83), new IterationLength.Requests(5 * CLIENTS));
+    return Stream.of(millis(83), new IterationLength.Requests(5 * CLIENTS, false));
   }
 
   @ParameterizedTest
@@ -138,7 +138,7 @@ class ClosedKnownAnswersTest {
   @ValueSource(ints = {1000, 8100, 8900, 9600})
   void aCountedWindowIsWithinOneRequestOfEachSlowClient(int count) {
     ScenarioResult row =
-        measure(new IterationLength.Requests(count), fixed(5).withThirdMember(fixed(200)));
+        measure(new IterationLength.Requests(count, false), fixed(5).withThirdMember(fixed(200)));
 
     within(0.5, row).perSec(8100).percentileMs(50, 5).valid();
     assertThat(row.requests()).isEqualTo(count);
@@ -193,7 +193,8 @@ class ClosedKnownAnswersTest {
     "2900, 5000"
   })
   void aStallOfOneMemberCountsWhereverItFalls(double atMs, double forMs) {
-    for (IterationLength length : List.of(millis(3000), new IterationLength.Requests(3600))) {
+    for (IterationLength length :
+        List.of(millis(3000), new IterationLength.Requests(3600, false))) {
       ScenarioResult row =
           measure(length, fixed(50).withThirdMember(fixed(50).stalled(atMs, forMs)));
 
@@ -212,7 +213,7 @@ class ClosedKnownAnswersTest {
   }
 
   static Stream<IterationLength> timedAndCounted() {
-    return Stream.of(millis(2000), new IterationLength.Requests(1600));
+    return Stream.of(millis(2000), new IterationLength.Requests(1600, false));
   }
 
   @ParameterizedTest
@@ -238,7 +239,7 @@ class ClosedKnownAnswersTest {
 
   @Test
   void aCountedLoadSendsNoMoreThanIsAnnounced() {
-    Scenario scenario = Scenarios.put(3, CLIENTS, new IterationLength.Requests(500));
+    Scenario scenario = Scenarios.put(3, CLIENTS, new IterationLength.Requests(500, false));
     SimulatedLoad load = new SimulatedLoad(scenario, fixed(1).withThirdMember(hanging()));
 
     load.run();
@@ -265,7 +266,7 @@ class ClosedKnownAnswersTest {
   void aGuardStopsTheLoadAfterTheWindowAtOnce() {
     SimulatedLoad load = waitingForHangingClients();
     Limits guarded =
-        new Limits(
+        LimitSamples.of(
             SimulatedLoad.TIMEOUT,
             Duration.ofMinutes(1),
             () -> Optional.of("the quota is near").filter(why -> load.lastSentMs() >= 3100));
@@ -288,7 +289,7 @@ class ClosedKnownAnswersTest {
   @Test
   void theIterationLimitEndsTheWaitWithoutInvalidatingACompleteWindow() {
     SimulatedLoad load = waitingForHangingClients();
-    Limits tight = new Limits(SimulatedLoad.TIMEOUT, Duration.ofMillis(2600), Optional::empty);
+    Limits tight = LimitSamples.of(SimulatedLoad.TIMEOUT, Duration.ofMillis(2600), Optional::empty);
 
     assertThat(load.run(tight).get(0).stopped()).isEmpty();
     assertThat(load.lastSentMs()).isBetween(2600.0, 2620.0);

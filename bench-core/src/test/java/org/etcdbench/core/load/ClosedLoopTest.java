@@ -29,7 +29,7 @@ class ClosedLoopTest {
   private static final int CLIENTS = 4;
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
   private static final Duration LATENCY = Duration.ofMillis(5);
-  private static final IterationLength HUNDRED = new IterationLength.Requests(100);
+  private static final IterationLength HUNDRED = new IterationLength.Requests(100, false);
 
   private final SimulatedTime time = new SimulatedTime();
 
@@ -49,7 +49,7 @@ class ClosedLoopTest {
             driver.connections(2, new Endpoint("m1", URI.create("http://localhost:1"))),
             CLIENTS,
             new Window(CLIENTS, length, Duration.ZERO),
-            new Limits(TIMEOUT, Duration.ofSeconds(10), clusterStop))
+            LimitSamples.of(TIMEOUT, Duration.ofSeconds(10), clusterStop))
         .run()
         .get(0);
   }
@@ -120,7 +120,7 @@ class ClosedLoopTest {
                     LATENCY.multipliedBy(sent.incrementAndGet() % 2 == 0 ? 3 : 1),
                     completion::succeeded));
 
-    LoopResult result = run(uneven, new IterationLength.Requests(10_000));
+    LoopResult result = run(uneven, new IterationLength.Requests(10_000, false));
 
     double clients = (double) ok(result).sumNs() / result.windowNs();
     assertThat(clients).isBetween(CLIENTS * 0.999, CLIENTS * 1.001);
@@ -129,7 +129,7 @@ class ClosedLoopTest {
   @Test
   void keepsSecondsApart() {
     LoopResult result =
-        run(FakeDriver.answeringAfter(time, LATENCY), new IterationLength.Requests(2000));
+        run(FakeDriver.answeringAfter(time, LATENCY), new IterationLength.Requests(2000, false));
 
     assertThat(result.recording().intervals())
         .extracting(i -> i.second() + ": " + i.response().count())

@@ -6,6 +6,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.etcdbench.core.cluster.LateWrites;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Endpoint;
@@ -32,7 +33,8 @@ class LateWritesTest {
   private final SimulatedTime time = new SimulatedTime();
   private final LateWrites lateWrites = new LateWrites();
   private final Limits limits =
-      new Limits(TIMEOUT, Duration.ofSeconds(10), Optional::empty, lateWrites);
+      new Limits(
+          TIMEOUT, Duration.ofSeconds(10), Optional::empty, lateWrites, UnaryOperator.identity());
 
   private void run(boolean open, Scenario scenario, FakeDriver driver) {
     Workload workload = new Workload(scenario, "");

@@ -163,9 +163,9 @@ class OpenKnownAnswersTest {
     Rate phases =
         new Rate.Phases(
             List.of(
-                new Phase(Duration.ZERO, PHASE, 100, 100),
-                new Phase(PHASE, PHASE, 100, 1900),
-                new Phase(PHASE.multipliedBy(2), PHASE, 50, 50)));
+                new Phase(Duration.ZERO, PHASE, 100, 100, null, null),
+                new Phase(PHASE, PHASE, 100, 1900, null, null),
+                new Phase(PHASE.multipliedBy(2), PHASE, 50, 50, null, null)));
 
     ScenarioResult row = measure(even(phases), 6000, fixed(400));
 
@@ -180,9 +180,9 @@ class OpenKnownAnswersTest {
     Rate steps =
         new Rate.Phases(
             List.of(
-                new Phase(Duration.ZERO, PHASE, 400, 400),
-                new Phase(PHASE, PHASE, 600, 600),
-                new Phase(PHASE.multipliedBy(2), PHASE, 800, 800)));
+                new Phase(Duration.ZERO, PHASE, 400, 400, null, null),
+                new Phase(PHASE, PHASE, 600, 600, null, null),
+                new Phase(PHASE.multipliedBy(2), PHASE, 800, 800, null, null)));
 
     ScenarioResult row = measure(even(steps), 6000, queue(500, 100));
 

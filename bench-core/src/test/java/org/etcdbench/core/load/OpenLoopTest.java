@@ -69,7 +69,7 @@ class OpenLoopTest {
             Schedule.of(new OpenLoad(CONNS, rate, arrival, maxInFlight), 7),
             spans,
             maxInFlight,
-            new Limits(TIMEOUT, Duration.ofMinutes(1), clusterStop),
+            LimitSamples.of(TIMEOUT, Duration.ofMinutes(1), clusterStop),
             LoadWatch.NONE)
         .run();
   }
@@ -119,7 +119,8 @@ class OpenLoopTest {
     LoopResult result = run(FakeDriver.answeringAfter(time, LATENCY), 100, SECOND);
 
     // Requests due in the last 5 ms complete after the window.
-    assertThat(schedule(result)).isEqualTo(new ScheduleResult(1000, 1000, 5, 5, 0, 0, 0L, false));
+    assertThat(schedule(result))
+        .isEqualTo(new ScheduleResult(1000, 1000, 5, 5, 0, 0, 0L, false, null));
     assertThat(only(result, Outcome.OK).count()).isEqualTo(1000);
   }
 
@@ -178,9 +179,9 @@ class OpenLoopTest {
     Rate phases =
         new Rate.Phases(
             List.of(
-                new Phase(Duration.ZERO, SECOND, 100, 100),
-                new Phase(SECOND, SECOND, 100, 300),
-                new Phase(SECOND.multipliedBy(2), SECOND, 50, 50)));
+                new Phase(Duration.ZERO, SECOND, 100, 100, null, null),
+                new Phase(SECOND, SECOND, 100, 300, null, null),
+                new Phase(SECOND.multipliedBy(2), SECOND, 50, 50, null, null)));
 
     List<LoopResult> results =
         run(
@@ -395,7 +396,7 @@ class OpenLoopTest {
                 Schedule.of(new OpenLoad(1, new Rate.Constant(100), Arrival.CONSTANT, 1), 7),
                 List.of(new OpenWindow.Span(0, Duration.ofMillis(10).toNanos())),
                 1,
-                new Limits(TIMEOUT, Duration.ofMinutes(1), Optional::empty),
+                LimitSamples.of(TIMEOUT, Duration.ofMinutes(1), Optional::empty),
                 holding)
             .run()
             .get(0);

@@ -3,15 +3,12 @@ package org.etcdbench.core.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
-import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.GeneratorPauses;
@@ -21,6 +18,7 @@ import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
@@ -36,6 +34,7 @@ import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.verdict.Judge;
 import org.junit.jupiter.api.Test;
@@ -119,15 +118,10 @@ class ShortWindowsTest {
       Load load, double windowNs, List<Request> requests, GeneratorResult generator) {
     Latency latency = latency(requests);
     IterationResult iteration =
-        new IterationResult(
-            IterationResult.Kind.MEASUREMENT,
-            1,
-            Instant.EPOCH,
-            (long) windowNs,
-            List.of(new OutcomeResult(Outcome.OK, latency, latency, null)),
-            Map.of(),
-            0,
-            generator);
+        ResultParts.iteration(
+                (long) windowNs, List.of(new OutcomeResult(Outcome.OK, latency, latency, null)))
+            .with(IterationResult::generator, generator)
+            .build();
     return row(load, List.of(iteration), null);
   }
 
@@ -136,30 +130,22 @@ class ShortWindowsTest {
     Scenario put =
         Scenarios.put(3, 1, new IterationLength.Time(Duration.ofNanos((long) WINDOW_NS)));
     Scenario scenario =
-        new Scenario(
-            3,
-            DriverKind.LEAN,
-            put.operation(),
-            null,
-            put.target(),
-            load,
-            put.data(),
-            put.warmup(),
-            put.measurement(),
-            Duration.ofSeconds(1));
+        ScenarioBuilder.copyOf(put)
+            .members(3)
+            .driver(DriverKind.LEAN)
+            .load(load)
+            .timeout(Duration.ofSeconds(1))
+            .build();
     RunResult run =
-        new RunResult(
-            1,
-            1,
-            Instant.EPOCH,
-            "",
-            List.of(),
-            ClusterSnapshot.NONE,
-            ClusterSnapshot.NONE,
-            iterations,
-            new Observations(List.of(), List.of(), pauses, null, null, List.of()),
-            List.of());
-    return new ScenarioResult(scenario, List.of(run), new Verdict(List.of()));
+        ResultParts.run(iterations)
+            .with(
+                RunResult::observed,
+                ResultParts.observations(List.of())
+                    .with(Observations::pauses, pauses)
+                    .with(Observations::membersHere, List.of())
+                    .build())
+            .build();
+    return ResultParts.row(scenario, List.of(run), new Verdict(List.of()));
   }
 
   /** Simulates a closed load. */
@@ -212,9 +198,9 @@ class ShortWindowsTest {
     }
     long late = requests.stream().filter(request -> request.doneNs() > WINDOW_NS).count();
     ScheduleResult schedule =
-        new ScheduleResult(requests.size(), requests.size(), late, late, 0, 0);
+        ResultParts.schedule(requests.size(), requests.size(), late, late, 0, 0);
     GeneratorResult generator =
-        new GeneratorResult(
+        ResultParts.generator(
             (long) WINDOW_NS, 0, 0, requests.size(), looks.result().orElse(null), schedule);
     List<Request> recorded =
         requests.stream().filter(request -> random.nextDouble() >= lostShare).toList();

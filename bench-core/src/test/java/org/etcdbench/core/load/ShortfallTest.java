@@ -28,6 +28,7 @@ import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -173,7 +174,8 @@ class ShortfallTest {
   @ParameterizedTest
   @ValueSource(doubles = {0.1, 1, 5})
   void aRampBeyondTheCapacityIsOverloaded(double scale) {
-    Phase ramp = new Phase(Duration.ZERO, Duration.ofSeconds(20), 40 * scale, 260 * scale);
+    Phase ramp =
+        new Phase(Duration.ZERO, Duration.ofSeconds(20), 40 * scale, 260 * scale, null, null);
     OpenLoad load = new OpenLoad(3, new Rate.Phases(List.of(ramp)), Arrival.CONSTANT, 3000);
     Scenario test = Scenarios.put(3, Target.ALL, load, 0, 1, SimulatedLoad.millis(20_000));
 
@@ -312,25 +314,9 @@ class ShortfallTest {
   @Test
   void aCompactionOfTheLoadItselfIsNoExcuseUntilOneWasWorkedOff() {
     Scenario load =
-        new Scenario(
-            LONGER.members(),
-            LONGER.driver(),
-            LONGER.operation(),
-            LONGER.consistency(),
-            LONGER.target(),
-            LONGER.load(),
-            LONGER.data(),
-            LONGER.warmup(),
-            LONGER.measurement(),
-            LONGER.timeout(),
-            LONGER.limit(),
-            LONGER.mix(),
-            LONGER.keys(),
-            LONGER.ttl(),
-            LONGER.watching(),
-            LONGER.database(),
-            LONGER.variant(),
-            new PeriodicCompaction(Duration.ofSeconds(4), 1000));
+        ScenarioBuilder.copyOf(LONGER)
+            .compaction(new PeriodicCompaction(Duration.ofSeconds(4), 1000))
+            .build();
     double[] atMs = {500, 4500, 8500};
 
     within(1, judgeRuns(load, List.of(run(compacting(8400), 8400)))).invalid(Code.OVERLOADED);

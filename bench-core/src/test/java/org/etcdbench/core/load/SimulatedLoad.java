@@ -2,7 +2,6 @@ package org.etcdbench.core.load;
 
 import java.net.URI;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -10,8 +9,8 @@ import java.util.stream.IntStream;
 import org.etcdbench.core.driver.Completion;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Endpoint;
-import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.internal.CompactionStart;
@@ -83,7 +82,7 @@ public final class SimulatedLoad {
   }
 
   public List<LoopResult> run() {
-    return run(new Limits(TIMEOUT, Duration.ofMinutes(10), Optional::empty));
+    return run(LimitSamples.of(TIMEOUT, Duration.ofMinutes(10), Optional::empty));
   }
 
   List<LoopResult> run(Limits limits) {
@@ -139,17 +138,13 @@ public final class SimulatedLoad {
   }
 
   private static RunResult run(int number, List<LoopResult> windows) {
-    return new RunResult(
-        number,
-        number,
-        Instant.EPOCH,
-        "",
-        List.of(),
-        ClusterSnapshot.NONE,
-        ClusterSnapshot.NONE,
-        IntStream.range(0, windows.size()).mapToObj(i -> iteration(i + 1, windows.get(i))).toList(),
-        null,
-        List.of());
+    return ResultParts.run(
+            IntStream.range(0, windows.size())
+                .mapToObj(i -> iteration(i + 1, windows.get(i)))
+                .toList())
+        .with(RunResult::run, number)
+        .with(RunResult::position, number)
+        .build();
   }
 
   private static IterationResult iteration(int index, LoopResult window) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
-import org.etcdbench.core.driver.DriverSettings;
+import org.etcdbench.core.driver.DriverSamples;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.driver.truth.ProgrammedServer;
 import org.etcdbench.core.driver.truth.Programs;
@@ -44,7 +44,7 @@ record StalledServer(int perSec, Duration length, Duration from, Duration stall,
 
   Measured measure(DriverKind kind) throws Exception {
     try (ProgrammedServer server = ProgrammedServer.start(Programs.prompt());
-        Driver driver = Drivers.open(kind, new DriverSettings(TIMEOUT))) {
+        Driver driver = Drivers.open(kind, DriverSamples.settings(TIMEOUT))) {
       List<Connection> connections = new ArrayList<>();
       for (int i = 0; i < CONNS; i++) {
         Connection connection = driver.connect(server.endpoint());
@@ -70,7 +70,7 @@ record StalledServer(int perSec, Duration length, Duration from, Duration stall,
         Schedule.of(load, 1),
         List.of(new OpenWindow.Span(0, during.toNanos())),
         maxInFlight,
-        new Limits(TIMEOUT, Duration.ofMinutes(5), Optional::empty),
+        LimitSamples.of(TIMEOUT, Duration.ofMinutes(5), Optional::empty),
         LoadWatch.NONE);
   }
 }

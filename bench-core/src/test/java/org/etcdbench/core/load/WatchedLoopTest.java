@@ -6,7 +6,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -19,6 +18,7 @@ import org.etcdbench.core.driver.WatchListener;
 import org.etcdbench.core.driver.WatchedKeys;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Arrival;
@@ -30,6 +30,7 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.scenario.Watching;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.core.time.SimulatedTime;
 import org.etcdbench.core.verdict.Judge;
 import org.etcdbench.core.watch.Watchers;
@@ -99,31 +100,15 @@ class WatchedLoopTest {
   private ScenarioResult events(Load load, KnownServer link) {
     Scenario put = Scenarios.put(3, Target.ALL, load, 0, 1, SimulatedLoad.millis(5000));
     Scenario test =
-        new Scenario(
-            3,
-            put.driver(),
-            put.operation(),
-            null,
-            put.target(),
-            load,
-            put.data(),
-            put.warmup(),
-            put.measurement(),
-            put.timeout(),
-            null,
-            null,
-            null,
-            null,
-            Watching.by(1),
-            null,
-            null);
+        ScenarioBuilder.copyOf(put).members(3).load(load).watching(Watching.by(1)).build();
     Workload workload = new Workload(test, "");
     Member member = new Member(link);
-    Watchers watchers = new Watchers(time, member, Watching.by(1), workload);
+    Watchers watchers =
+        new Watchers(time, member, Watching.by(1), workload, List.of(workload.keys()));
     watchers.connect(List.of(MEMBER), 0).join();
-    Loops loops = new Loops(time, test, workload, 1);
+    Loops loops = new Loops(time, test, workload, 1, LoadWatch.NONE);
     loops.watchedBy(watchers);
-    Limits limits = new Limits(SimulatedLoad.TIMEOUT, Duration.ofMinutes(10), Optional::empty);
+    Limits limits = LimitSamples.of(SimulatedLoad.TIMEOUT, Duration.ofMinutes(10), Optional::empty);
     LoopResult window =
         loops
             .measurement(List.of(member.connect(MEMBER)), test.measurement().length(), 1, limits)
@@ -134,15 +119,10 @@ class WatchedLoopTest {
     within(0.5, writes).perSec(100).valid();
     LoopResult.Part part = window.parts().get(0);
     IterationResult events =
-        new IterationResult(
-            IterationResult.Kind.MEASUREMENT,
-            1,
-            window.startedAt(),
-            window.windowNs(),
-            part.recording().outcomes(),
-            Map.of(),
-            0,
-            part.generator());
+        ResultParts.iteration(window.windowNs(), part.recording().outcomes())
+            .with(IterationResult::startedAt, window.startedAt())
+            .with(IterationResult::generator, part.generator())
+            .build();
     return new Judge(0.1, false)
         .judgePart(
             test.parts().get(0), List.of(new ResultSamples().run(1, List.of(events))), writes);

@@ -54,7 +54,7 @@ class WindowTest {
 
   @Test
   void aCountedWindowAdmitsItsRequestsOnceEveryClientHasCompletedOne() {
-    Window window = started(new IterationLength.Requests(3), Duration.ZERO);
+    Window window = started(new IterationLength.Requests(3, false), Duration.ZERO);
 
     assertThat(stages(window, 6)).containsExactly(LEAD_IN, OPEN, OPEN, OPEN, LEAD_OUT, ENDED);
     assertThat(window.openedNsOr(0)).isEqualTo(START_NS + 4 * MS);
@@ -81,7 +81,7 @@ class WindowTest {
 
   @Test
   void admitsNothingAfterItWasCutOff() {
-    Window window = started(new IterationLength.Requests(100), Duration.ZERO);
+    Window window = started(new IterationLength.Requests(100, false), Duration.ZERO);
     stages(window, 3);
 
     window.end(START_NS + 7 * MS);
@@ -92,7 +92,7 @@ class WindowTest {
 
   @Test
   void keepsItsEndWhenItIsCutOffAfterwards() {
-    Window window = started(new IterationLength.Requests(3), Duration.ZERO);
+    Window window = started(new IterationLength.Requests(3, false), Duration.ZERO);
     stages(window, 5);
 
     window.end(START_NS + 90 * MS);
@@ -102,7 +102,7 @@ class WindowTest {
 
   @Test
   void hasNoLengthIfItNeverOpened() {
-    Window window = started(new IterationLength.Requests(3), Duration.ZERO);
+    Window window = started(new IterationLength.Requests(3, false), Duration.ZERO);
     stages(window, 1);
 
     window.end(START_NS + 3 * MS);
@@ -115,7 +115,7 @@ class WindowTest {
   @Test
   void admitsExactlyItsCountWhateverTheThreadsDo() throws Exception {
     List<Window> windows =
-        Stream.generate(() -> window(new IterationLength.Requests(3), Duration.ZERO))
+        Stream.generate(() -> window(new IterationLength.Requests(3, false), Duration.ZERO))
             .limit(5_000)
             .toList();
     // A window opens only after both clients have begun, so they race at each edge.

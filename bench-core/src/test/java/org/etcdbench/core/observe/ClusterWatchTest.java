@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.etcdbench.core.cluster.FakeCluster;
 import org.etcdbench.core.time.SimulatedTime;
 import org.junit.jupiter.api.AfterEach;
@@ -15,7 +16,8 @@ class ClusterWatchTest {
 
   private final SimulatedTime time = new SimulatedTime();
   private final FakeCluster cluster = new FakeCluster(3);
-  private final ClusterWatch watch = ClusterWatch.start(cluster, time, Map.of("m2", 950 * MIB));
+  private final ClusterWatch watch =
+      ClusterWatch.start(cluster, time, Map.of("m2", 950 * MIB), Set.of());
 
   @AfterEach
   void endsWithTheRun() {

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.etcdbench.core.Await;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
-import org.etcdbench.core.driver.DriverSettings;
+import org.etcdbench.core.driver.DriverSamples;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.driver.ForwardingConnection;
@@ -51,7 +51,7 @@ class GeneratorProbeTest {
   @Test
   void countsADriverThreadThatBecomesKnownDuringTheStretch() {
     Set<Thread> known = new HashSet<>();
-    try (Driver driver = Drivers.open(DriverKind.LOOPBACK, new DriverSettings(Await.LIMIT));
+    try (Driver driver = Drivers.open(DriverKind.LOOPBACK, DriverSamples.settings(Await.LIMIT));
         Connection connection =
             new ForwardingConnection(
                 driver.connect(new Endpoint("m1", URI.create("http://m1:1")))) {

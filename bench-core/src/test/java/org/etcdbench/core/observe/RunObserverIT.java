@@ -50,10 +50,11 @@ class RunObserverIT {
                 Time.SYSTEM);
         Cluster cluster = clusters.open(3, "observed")) {
       List<MetricsTarget> targets = new ArrayList<>();
-      cluster.metricsUrls().forEach((name, url) -> targets.add(new MetricsTarget(name, url)));
-      targets.add(new MetricsTarget("nobody", URI.create("http://127.0.0.1:1/metrics")));
+      cluster.metricsUrls().forEach((name, url) -> targets.add(new MetricsTarget(name, url, null)));
+      targets.add(new MetricsTarget("nobody", URI.create("http://127.0.0.1:1/metrics"), null));
       RunObserver observer =
-          RunObserver.start(targets, Access.OPEN.tls().sslContext(), cluster.logs(), Time.SYSTEM);
+          RunObserver.start(
+              targets, Access.OPEN.tls().sslContext(), cluster.logs(), Map.of(), Time.SYSTEM);
       cluster.control().prefill(PUTS, i -> ("k" + i).getBytes(UTF_8), i -> new byte[256]);
       // A put needs only a quorum, so wait for the remaining members.
       assertThat(CaughtUp.await(cluster.control(), Time.SYSTEM)).isEmpty();
@@ -98,7 +99,8 @@ class RunObserverIT {
       raw.compact(2);
       awaitCompaction(cluster, 1);
       RunObserver observer =
-          RunObserver.start(List.of(), Access.OPEN.tls().sslContext(), cluster.logs(), Time.SYSTEM);
+          RunObserver.start(
+              List.of(), Access.OPEN.tls().sslContext(), cluster.logs(), Map.of(), Time.SYSTEM);
       Instant from = Time.SYSTEM.now().minusMillis(2);
       raw.compact(raw.revision());
       awaitCompaction(cluster, 2);
@@ -136,7 +138,7 @@ class RunObserverIT {
                 EtcdForTests.secured(EtcdForTests.any(), root, security), Time.SYSTEM);
         Cluster cluster = clusters.open(1, "secured")) {
       List<MetricsTarget> targets = new ArrayList<>();
-      cluster.metricsUrls().forEach((name, url) -> targets.add(new MetricsTarget(name, url)));
+      cluster.metricsUrls().forEach((name, url) -> targets.add(new MetricsTarget(name, url, null)));
       assertThat(targets).allMatch(target -> target.url().getScheme().equals("https"));
       Tls client = security.client();
       TlsMaterial nobody = TlsFiles.read(new Tls(client.caCert(), null, null, false, null));
@@ -177,7 +179,7 @@ class RunObserverIT {
   private static MemberMetrics observeCpuTime(Cluster cluster, Map<String, Long> processes)
       throws Exception {
     List<MetricsTarget> targets = new ArrayList<>();
-    cluster.metricsUrls().forEach((name, url) -> targets.add(new MetricsTarget(name, url)));
+    cluster.metricsUrls().forEach((name, url) -> targets.add(new MetricsTarget(name, url, null)));
     try (RunObserver observer =
         RunObserver.startForCpuTime(
             targets, Access.OPEN.tls().sslContext(), Map.of(), processes, Time.SYSTEM)) {

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.access.Credentials;
 import org.etcdbench.core.cluster.Cluster;
@@ -31,6 +33,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 /** Runs the checks against healthy and unhealthy real members. */
 @SystemTest
 class ClusterChecksIT {
+  static final PreflightSettings DEFAULTS =
+      new PreflightSettings(defaults -> List.of(), OptionalLong.empty(), Set.of());
+
   private static final Duration WATCH = Duration.ofSeconds(1);
   private static final long MIB = 1 << 20;
 
@@ -47,7 +52,7 @@ class ClusterChecksIT {
   }
 
   private static List<Check> check(List<URI> urls, Access access) throws InterruptedException {
-    return new ClusterChecks(urls, access, Time.SYSTEM).run(WATCH, 10, progress -> {});
+    return new ClusterChecks(urls, access, Time.SYSTEM, DEFAULTS).run(WATCH, 10, progress -> {});
   }
 
   private static List<Check> check(Cluster cluster) throws InterruptedException {

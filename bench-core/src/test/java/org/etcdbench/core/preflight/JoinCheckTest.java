@@ -2,16 +2,18 @@ package org.etcdbench.core.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Verdict;
 import org.junit.jupiter.api.Test;
 
 class JoinCheckTest {
   private static MemberStatus member(long bytes, long inUse) {
-    return new MemberStatus(
-        "m2", "http://m2:2379", "1", "3.5.16", false, false, 2, 9, 9, bytes, inUse, List.of());
+    return ResultParts.member("m2", "http://m2:2379", "1")
+        .with(MemberStatus::dbSizeBytes, bytes)
+        .with(MemberStatus::dbSizeInUseBytes, inUse)
+        .build();
   }
 
   @Test

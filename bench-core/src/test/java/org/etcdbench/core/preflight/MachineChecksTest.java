@@ -71,18 +71,19 @@ class MachineChecksTest {
 
   @Test
   void warnsOfCpusThatOthersUseOrTheHostTakes() {
-    assertThat(MachineChecks.cpu(new MachineUse(4, 20, 2)).verdict()).isEqualTo(Verdict.PASS);
-    assertThat(MachineChecks.cpu(new MachineUse(4, 20.1, 0)).verdict()).isEqualTo(Verdict.WARN);
-    Check stolen = MachineChecks.cpu(new MachineUse(4, 3, 2.5));
+    assertThat(MachineChecks.cpu(new MachineUse(4, 20, 2, null)).verdict()).isEqualTo(Verdict.PASS);
+    assertThat(MachineChecks.cpu(new MachineUse(4, 20.1, 0, null)).verdict())
+        .isEqualTo(Verdict.WARN);
+    Check stolen = MachineChecks.cpu(new MachineUse(4, 3, 2.5, null));
     assertThat(stolen.verdict()).isEqualTo(Verdict.WARN);
     assertThat(stolen.found()).isEqualTo("4 CPUs, 3% used by other processes, 2.5% steal time");
   }
 
   @Test
   void doesNotPassCpusWhoseStealTimeIsUnknown() {
-    assertThat(MachineChecks.cpuWithoutSteal(new MachineUse(4, 20, 0)).verdict())
+    assertThat(MachineChecks.cpuWithoutSteal(new MachineUse(4, 20, 0, null)).verdict())
         .isEqualTo(Verdict.UNKNOWN);
-    assertThat(MachineChecks.cpuWithoutSteal(new MachineUse(4, 20.1, 0)).verdict())
+    assertThat(MachineChecks.cpuWithoutSteal(new MachineUse(4, 20.1, 0, null)).verdict())
         .isEqualTo(Verdict.WARN);
   }
 

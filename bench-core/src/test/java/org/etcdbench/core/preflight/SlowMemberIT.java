@@ -50,7 +50,8 @@ class SlowMemberIT {
   }
 
   private List<Check> preflight() throws InterruptedException {
-    return new ClusterChecks(List.of(link.url()), cluster.access(), Time.SYSTEM)
+    return new ClusterChecks(
+            List.of(link.url()), cluster.access(), Time.SYSTEM, ClusterChecksIT.DEFAULTS)
         .run(Duration.ZERO, 10, progress -> {});
   }
 

@@ -14,6 +14,7 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.observe.metrics.internal.match.MemberPages;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.member.ActiveAlarm;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Topic;
@@ -37,8 +38,10 @@ class StateChecksTest {
 
   private static MemberStatus member(Endpoint at, String id, String version, long sizeBytes) {
     String url = at.uri().toString();
-    return new MemberStatus(
-        at.member(), url, id, version, false, false, 2, 9, 9, sizeBytes, 1, List.of());
+    return ResultParts.member(at.member(), url, id)
+        .with(MemberStatus::version, version)
+        .with(MemberStatus::dbSizeBytes, sizeBytes)
+        .build();
   }
 
   private static MemberEntry entry(String name) {
@@ -277,8 +280,10 @@ class StateChecksTest {
   @Test
   void membersFailIfEveryEndpointIsALearner() throws Exception {
     MemberStatus learner =
-        new MemberStatus(
-            "m1", M1.uri().toString(), "id-m1", "3.5.16", false, true, 2, 9, 9, 50, 1, List.of());
+        ResultParts.member("m1", M1.uri().toString(), "id-m1")
+            .with(MemberStatus::learner, true)
+            .with(MemberStatus::dbSizeBytes, 50)
+            .build();
     ClusterSnapshot withoutList = ClusterSnapshot.of(List.of(learner));
 
     assertThat(checks(withoutList, MemberFacts.NONE).members().verdict()).isEqualTo(Verdict.FAIL);

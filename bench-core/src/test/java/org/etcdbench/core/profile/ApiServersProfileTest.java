@@ -115,12 +115,12 @@ class ApiServersProfileTest {
   @Test
   void eachApiServerWatchesWithPreviousValuesUnlessTheProfileSaysOtherwise()
       throws ProfileException {
-    ApiServers five = new ApiServers(5, 100, "compaction");
+    ApiServers five = new ApiServers(5, 100, "compaction", null);
 
     assertThat(kubernetes("api-servers=5").watching())
-        .isEqualTo(new Watching(5, true, "restart", null, five));
+        .isEqualTo(new Watching(5, true, "restart", null, five, null));
     assertThat(kubernetes("api-servers=5", "watchers=1", "prev-kv=false").watching())
-        .isEqualTo(new Watching(1, false, "restart", null, five));
+        .isEqualTo(new Watching(1, false, "restart", null, five, null));
   }
 
   @Test

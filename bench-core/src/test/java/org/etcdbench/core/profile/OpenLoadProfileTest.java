@@ -103,7 +103,7 @@ class OpenLoadProfileTest {
   }
 
   private static Phase phase(int at, int length, double from, double to) {
-    return new Phase(Duration.ofSeconds(at), Duration.ofSeconds(length), from, to);
+    return new Phase(Duration.ofSeconds(at), Duration.ofSeconds(length), from, to, null, null);
   }
 
   @Test

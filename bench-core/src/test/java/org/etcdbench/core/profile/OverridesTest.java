@@ -112,7 +112,7 @@ class OverridesTest {
 
     assertThat(plan.scenarios())
         .extracting(Scenario::measurement)
-        .containsOnly(new Iterations(1, new IterationLength.Requests(77)));
+        .containsOnly(new Iterations(1, new IterationLength.Requests(77, false)));
   }
 
   @Test

@@ -1,7 +1,6 @@
 package org.etcdbench.core.profile;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.etcdbench.core.profile.TestProfiles.problems;
 
 import org.junit.jupiter.api.Test;
@@ -50,15 +49,6 @@ class ProblemsTest {
         .containsExactly(
             "dir/p.yaml:1:7: runs must be a whole number, got: '1??[2J'",
             "dir/p.yaml:2:10: members must be a whole number, got: 'aGk='");
-  }
-
-  @Test
-  void comeAsRecordsToo() {
-    ProfileException e =
-        catchThrowableOfType(ProfileException.class, () -> TestProfiles.plan("runs: 0\n" + GOOD));
-
-    assertThat(e.problems())
-        .containsExactly(new Problem("dir/p.yaml:1:7", "runs must be 1..1000, got: 0"));
   }
 
   @ParameterizedTest

@@ -6,23 +6,22 @@ import static org.etcdbench.core.profile.TestProfiles.plan;
 
 import java.time.Duration;
 import java.util.List;
-import org.etcdbench.core.result.BenchResult.ProfileSource;
-import org.etcdbench.core.run.EtcdSecurity;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.run.FreshMembers;
-import org.etcdbench.core.run.ObserveSettings;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.Plans;
 import org.etcdbench.core.run.StopRules;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
-import org.etcdbench.core.scenario.Data;
-import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,40 +39,32 @@ class ProfilesTest {
 
     assertThat(plan(text))
         .isEqualTo(
-            new Plan(
-                new ProfileSource("p", text, List.of()),
-                List.of(
-                    new Scenario(
-                        3,
-                        DriverKind.LEAN,
-                        Operation.PUT,
-                        null,
-                        Target.LEADER,
-                        new ClosedLoad(1, 1),
-                        new Data(8, 256, 10_000, KeyOrder.SEQUENTIAL, 1),
-                        ONCE_2S,
-                        THRICE_5S,
-                        Duration.ofSeconds(10)),
-                    new Scenario(
-                        3,
-                        DriverKind.LEAN,
-                        Operation.RANGE,
-                        Consistency.LINEARIZABLE,
-                        Target.ALL,
-                        new ClosedLoad(1, 1),
-                        new Data(8, 256, 10_000, KeyOrder.UNIFORM, 1),
-                        ONCE_2S,
-                        THRICE_5S,
-                        Duration.ofSeconds(10))),
-                5,
-                "",
-                List.of(),
-                0.1,
-                Duration.ofSeconds(5),
-                Duration.ofMinutes(10),
-                EtcdSecurity.NONE,
-                ObserveSettings.DEFAULT,
-                StopRules.DEFAULT));
+            Plans.builder(
+                    5,
+                    List.of(
+                        new ScenarioBuilder()
+                            .members(3)
+                            .data(Scenarios.data(8, 256, 10_000, KeyOrder.SEQUENTIAL, 1))
+                            .warmup(ONCE_2S)
+                            .measurement(THRICE_5S)
+                            .timeout(Duration.ofSeconds(10))
+                            .build(),
+                        new ScenarioBuilder()
+                            .members(3)
+                            .operation(Operation.RANGE)
+                            .consistency(Consistency.LINEARIZABLE)
+                            .target(Target.ALL)
+                            .data(Scenarios.data(8, 256, 10_000, KeyOrder.UNIFORM, 1))
+                            .warmup(ONCE_2S)
+                            .measurement(THRICE_5S)
+                            .timeout(Duration.ofSeconds(10))
+                            .build()))
+                .with(Plan::source, ResultParts.profile("p", text, List.of()))
+                .with(Plan::maxErrorPct, 0.1)
+                .with(Plan::generatorWarmup, Duration.ofSeconds(5))
+                .with(Plan::iterationLimit, Duration.ofMinutes(10))
+                .with(Plan::stopRules, StopRules.DEFAULT)
+                .build());
   }
 
   @Test
@@ -111,29 +102,29 @@ class ProfilesTest {
 
     assertThat(plan)
         .isEqualTo(
-            new Plan(
-                new ProfileSource("my_Name-1", text, List.of("runs=8")),
-                List.of(
-                    new Scenario(
-                        5,
-                        DriverKind.LEAN,
-                        Operation.RANGE,
-                        Consistency.SERIALIZABLE,
-                        new Target.Named("m5"),
-                        new ClosedLoad(10, 2),
-                        new Data(16, 0, 5, KeyOrder.UNIFORM, -42),
-                        new Iterations(0, new IterationLength.Requests(50)),
-                        new Iterations(2, new IterationLength.Time(Duration.ofMillis(1500))),
-                        Duration.ofMillis(250))),
-                8,
-                "3.10",
-                List.of("--snapshot-count=100000", "--quota-backend-bytes=1"),
-                2.5,
-                Duration.ZERO,
-                Duration.ofHours(1),
-                EtcdSecurity.NONE,
-                ObserveSettings.DEFAULT,
-                StopRules.parse(List.of("p99>50ms", "max>2s"))));
+            Plans.builder(
+                    8,
+                    List.of(
+                        new ScenarioBuilder()
+                            .members(5)
+                            .operation(Operation.RANGE)
+                            .consistency(Consistency.SERIALIZABLE)
+                            .target(new Target.Named("m5"))
+                            .load(new ClosedLoad(10, 2))
+                            .data(Scenarios.data(16, 0, 5, KeyOrder.UNIFORM, -42))
+                            .warmup(new Iterations(0, new IterationLength.Requests(50, false)))
+                            .measurement(
+                                new Iterations(
+                                    2, new IterationLength.Time(Duration.ofMillis(1500))))
+                            .timeout(Duration.ofMillis(250))
+                            .build()))
+                .with(Plan::source, ResultParts.profile("my_Name-1", text, List.of("runs=8")))
+                .with(Plan::etcdVersion, "3.10")
+                .with(Plan::etcdArgs, List.of("--snapshot-count=100000", "--quota-backend-bytes=1"))
+                .with(Plan::maxErrorPct, 2.5)
+                .with(Plan::iterationLimit, Duration.ofHours(1))
+                .with(Plan::stopRules, StopRules.parse(List.of("p99>50ms", "max>2s")))
+                .build());
   }
 
   @Test
@@ -190,17 +181,13 @@ class ProfilesTest {
 
     assertThat(scenario)
         .isEqualTo(
-            new Scenario(
-                7,
-                DriverKind.LEAN,
-                Operation.PUT,
-                null,
-                Target.LEADER,
-                new ClosedLoad(1, 1),
-                new Data(30, 30, 30, KeyOrder.SEQUENTIAL, 1),
-                new Iterations(2, new IterationLength.Time(Duration.ofSeconds(7))),
-                new Iterations(5, new IterationLength.Requests(10_000)),
-                Duration.ofSeconds(2)));
+            new ScenarioBuilder()
+                .members(7)
+                .data(Scenarios.data(30, 30, 30, KeyOrder.SEQUENTIAL, 1))
+                .warmup(new Iterations(2, new IterationLength.Time(Duration.ofSeconds(7))))
+                .measurement(new Iterations(5, new IterationLength.Requests(10_000, false)))
+                .timeout(Duration.ofSeconds(2))
+                .build());
   }
 
   @ParameterizedTest

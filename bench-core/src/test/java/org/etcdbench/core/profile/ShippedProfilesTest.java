@@ -108,7 +108,7 @@ class ShippedProfilesTest {
 
     assertThat(plan.scenarios())
         .extracting(test -> test.measurement().length())
-        .containsOnly(new IterationLength.Requests(10_000));
+        .containsOnly(new IterationLength.Requests(10_000, false));
     assertThat(plan.cpuDemand().pairing()).isEqualTo(Pairing.ALTERNATING);
   }
 

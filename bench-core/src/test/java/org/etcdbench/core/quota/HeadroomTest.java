@@ -9,12 +9,14 @@ import org.etcdbench.core.cluster.Allowance;
 import org.etcdbench.core.cluster.QuotaLimits;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.ResultParts;
 import org.junit.jupiter.api.Test;
 
 class HeadroomTest {
   private static MemberStatus member(String name, long sizeBytes) {
-    return new MemberStatus(
-            name, "", "id-" + name, "3.5.16", false, false, 2, 9, 9, sizeBytes, 1, List.of())
+    return ResultParts.member(name, "", "id-" + name)
+        .with(MemberStatus::dbSizeBytes, sizeBytes)
+        .build()
         .withQuota(1000);
   }
 

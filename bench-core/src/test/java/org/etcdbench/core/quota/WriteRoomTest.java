@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.FakeCluster;
 import org.etcdbench.core.observe.ClusterWatch;
 import org.etcdbench.core.observe.Trouble;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
-import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Scenario;
@@ -37,21 +38,22 @@ class WriteRoomTest {
   }
 
   private static Scenario reads(long keys) {
-    return Scenarios.range(Consistency.LINEARIZABLE, new Data(8, 64, keys, KeyOrder.UNIFORM, 1));
+    return Scenarios.range(
+        Consistency.LINEARIZABLE, Scenarios.data(8, 64, keys, KeyOrder.UNIFORM, 1));
   }
 
   @Test
   void stopsALoadWhenUnreportedWritesMayFillTheDatabase() {
     cluster.grow(3 * MIB);
-    try (ClusterWatch watch = ClusterWatch.start(cluster, time, Map.of("m2", 4 * MIB))) {
+    try (ClusterWatch watch = ClusterWatch.start(cluster, time, Map.of("m2", 4 * MIB), Set.of())) {
       time.awaitAnotherThreadsSleep();
       WriteRoom room = new WriteRoom(time, putsForSeconds(), watch, () -> sent);
       sent = 500;
-      room.look();
+      WriteRoom.lookTogether(List.of(room));
       assertThat(watch.trouble()).isEmpty();
 
       sent = 2_000;
-      room.look();
+      WriteRoom.lookTogether(List.of(room));
 
       assertThat(watch.trouble())
           .hasValueSatisfying(
@@ -67,7 +69,7 @@ class WriteRoomTest {
   @Test
   void ignoresWritesCommittedBeforeTheLastReading() throws Exception {
     cluster.grow(3 * MIB);
-    try (ClusterWatch watch = ClusterWatch.start(cluster, time, Map.of("m2", 4 * MIB))) {
+    try (ClusterWatch watch = ClusterWatch.start(cluster, time, Map.of("m2", 4 * MIB), Set.of())) {
       time.awaitAnotherThreadsSleep();
       WriteRoom room = new WriteRoom(time, putsForSeconds(), watch, () -> sent);
       // far more writes than fit at once, while cleanup is bounded by the 1,000 keys
@@ -75,7 +77,7 @@ class WriteRoomTest {
         sent += 100;
         time.sleep(Duration.ofMillis(20));
         time.letAnotherThreadGoOn();
-        room.look();
+        WriteRoom.lookTogether(List.of(room));
       }
 
       assertThat(watch.trouble()).isEmpty();
@@ -85,14 +87,14 @@ class WriteRoomTest {
   @Test
   void ignoresReadsAndUnknownQuotas() {
     cluster.grow(4 * MIB - 1);
-    try (ClusterWatch watch = ClusterWatch.start(cluster, time, Map.of("m2", 4 * MIB));
-        ClusterWatch unknown = ClusterWatch.start(cluster, time, Map.of())) {
+    try (ClusterWatch watch = ClusterWatch.start(cluster, time, Map.of("m2", 4 * MIB), Set.of());
+        ClusterWatch unknown = ClusterWatch.start(cluster, time, Map.of(), Set.of())) {
       time.awaitAnotherThreadsSleep();
       WriteRoom reading = new WriteRoom(time, reads(10), watch, () -> sent);
       WriteRoom writing = new WriteRoom(time, putsForSeconds(), unknown, () -> sent);
       sent = 1_000_000;
-      reading.look();
-      writing.look();
+      WriteRoom.lookTogether(List.of(reading));
+      WriteRoom.lookTogether(List.of(writing));
 
       assertThat(watch.trouble()).isEmpty();
       assertThat(unknown.trouble()).isEmpty();
@@ -121,19 +123,19 @@ class WriteRoomTest {
   @Test
   void stopsCustomCodeWhenItsObservedGrowthCouldReachTheLimit() throws Exception {
     cluster.grow(MIB);
-    try (ClusterWatch watch = ClusterWatch.start(cluster, time, Map.of("m2", 17 * MIB))) {
+    try (ClusterWatch watch = ClusterWatch.start(cluster, time, Map.of("m2", 17 * MIB), Set.of())) {
       time.awaitAnotherThreadsSleep();
       WriteRoom room = new WriteRoom(time, Scenarios.custom(), watch, () -> sent);
-      room.look();
+      WriteRoom.lookTogether(List.of(room));
 
       cluster.grow(2 * MIB);
       time.letAnotherThreadGoOn();
-      room.look();
+      WriteRoom.lookTogether(List.of(room));
       assertThat(watch.trouble()).isEmpty();
 
       cluster.grow(8 * MIB);
       time.letAnotherThreadGoOn();
-      room.look();
+      WriteRoom.lookTogether(List.of(room));
       assertThat(watch.trouble()).map(Trouble::kind).hasValue(Trouble.Kind.QUOTA_NEAR);
     }
   }

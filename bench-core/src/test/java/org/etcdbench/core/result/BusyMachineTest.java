@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class BusyMachineTest {
   private static ScenarioResult withTimeouts(Code... codes) {
     Scenario puts = ResultSamples.put(3);
-    return new ScenarioResult(
+    return ResultParts.row(
         puts,
         List.of(new ResultSamples().run(puts, 1, 1.0, 5)),
         new Verdict(Stream.of(codes).map(code -> new Finding(code, "text")).toList()));

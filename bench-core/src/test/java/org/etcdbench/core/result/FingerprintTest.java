@@ -8,9 +8,11 @@ import java.util.Map;
 import java.util.Set;
 import org.etcdbench.core.driver.DriverFingerprint;
 import org.etcdbench.core.result.Fingerprint.Mismatch;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,18 +51,7 @@ class FingerprintTest {
   @Test
   void aRowIncludesSettingsThatAreNotKeys() {
     Scenario put = ResultSamples.put(3);
-    Scenario patient =
-        new Scenario(
-            put.members(),
-            put.driver(),
-            put.operation(),
-            null,
-            put.target(),
-            put.load(),
-            put.data(),
-            put.warmup(),
-            put.measurement(),
-            Duration.ofSeconds(9));
+    Scenario patient = ScenarioBuilder.copyOf(put).timeout(Duration.ofSeconds(9)).build();
 
     assertThat(Fingerprint.of(RESULT, row(put)).mismatches(Fingerprint.of(RESULT, row(patient))))
         .extracting(Mismatch::text)
@@ -128,7 +119,7 @@ class FingerprintTest {
   }
 
   private static ScenarioResult row(Scenario scenario) {
-    return new ScenarioResult(scenario, List.of(), new Verdict(List.of()));
+    return ResultParts.row(scenario, List.of(), new Verdict(List.of()));
   }
 
   @Test
@@ -137,7 +128,7 @@ class FingerprintTest {
     ScenarioResult imported =
         ScenarioResult.of(
             put,
-            new ImportedRow("t.md, line 3", Set.of(ScenarioKey.KEY_SPACE), qps(1000)),
+            new ImportedRow("t.md, line 3", Set.of(ScenarioKey.KEY_SPACE), qps(1000), null, null),
             new Verdict(List.of()));
 
     assertThat(Fingerprint.of(RESULT, row(put)).mismatches(Fingerprint.of(RESULT, imported)))
@@ -165,22 +156,10 @@ class FingerprintTest {
   void derivesTheClusterKindFromItsDescription(String description, String kind) {
     Environment one = ResultSamples.environment("3.6.4");
     Environment environment =
-        new Environment(
-            one.toolVersion(),
-            one.driver(),
-            one.driverDetail(),
-            description,
-            one.etcdVersion(),
-            one.etcdOrigin(),
-            one.osName(),
-            one.osVersion(),
-            one.arch(),
-            "",
-            one.cpus(),
-            one.memoryBytes(),
-            one.jvm(),
-            one.jvmArgs(),
-            one.dataFileSystem());
+        RecordBuilder.copyOf(one)
+            .with(Environment::cluster, description)
+            .with(Environment::cpuModel, "")
+            .build();
 
     assertThat(EnvironmentKey.CLUSTER.of(environment)).isEqualTo(kind);
     assertThat(EnvironmentKey.JAVA.of(environment)).isEqualTo("17");

@@ -59,11 +59,15 @@ class HostSetupTest {
         .contains("host h1 also runs the load generator; hosts h2, h3 are one machine");
     assertThat(
             setup.crowded(
-                List.of(new MemberHost("m1", "h1", null), new MemberHost("m2", "h2", null))))
+                List.of(
+                    new MemberHost("m1", "h1", null, null),
+                    new MemberHost("m2", "h2", null, null))))
         .isFalse();
     assertThat(
             setup.crowded(
-                List.of(new MemberHost("m1", "h3", null), new MemberHost("m2", "h2", null))))
+                List.of(
+                    new MemberHost("m1", "h3", null, null),
+                    new MemberHost("m2", "h2", null, null))))
         .isTrue();
   }
 

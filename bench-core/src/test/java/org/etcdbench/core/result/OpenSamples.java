@@ -4,23 +4,21 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.etcdbench.core.scenario.Arrival;
-import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.OpenLoad;
-import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.Scenarios;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** Builds deterministic open-load iterations with synthetic timings. Not thread-safe. */
@@ -47,9 +45,9 @@ public final class OpenSamples {
     Rate rate =
         new Rate.Phases(
             List.of(
-                new Phase(Duration.ZERO, Duration.ofSeconds(2), 500, 500),
-                new Phase(Duration.ofSeconds(2), Duration.ofSeconds(4), 500, 6000),
-                new Phase(Duration.ofSeconds(6), Duration.ofSeconds(2), 6000, 6000)));
+                new Phase(Duration.ZERO, Duration.ofSeconds(2), 500, 500, null, null),
+                new Phase(Duration.ofSeconds(2), Duration.ofSeconds(4), 500, 6000, null, null),
+                new Phase(Duration.ofSeconds(6), Duration.ofSeconds(2), 6000, 6000, null, null)));
     OpenLoad load = new OpenLoad(CONNS, rate, Arrival.CONSTANT, 1000);
     return scenario(DriverKind.LEAN, load, new Iterations(1, time(8)));
   }
@@ -79,7 +77,7 @@ public final class OpenSamples {
   /** An iteration whose requests were all sent on time and answered. */
   public IterationResult onTime(int index, double perSec, int seconds) {
     long due = Math.round(perSec * seconds);
-    ScheduleResult schedule = new ScheduleResult(due, due, 0, 0, 0, 1);
+    ScheduleResult schedule = ResultParts.schedule(due, due, 0, 0, 0, 1);
     return iteration(index, seconds, due, 0.03, schedule);
   }
 
@@ -87,7 +85,7 @@ public final class OpenSamples {
   public IterationResult overloaded(int index, double perSec, int seconds) {
     long due = Math.round(perSec * seconds);
     ScheduleResult schedule =
-        new ScheduleResult(due, due - due / 10, due / 8, due / 8, due / 2, due / 10 + 300);
+        ResultParts.schedule(due, due - due / 10, due / 8, due / 8, due / 2, due / 10 + 300);
     return iteration(index, seconds, due, 80, schedule);
   }
 
@@ -100,21 +98,17 @@ public final class OpenSamples {
     OutcomeResult ok =
         new OutcomeResult(Outcome.OK, times.response(), times.service(), times.startDelay());
     long windowNs = Math.round(seconds * NS_PER_S);
-    return new IterationResult(
-        IterationResult.Kind.MEASUREMENT,
-        index,
-        Instant.parse("2026-01-31T12:00:00Z"),
-        windowNs,
-        List.of(ok),
-        Map.of(),
-        0,
-        generator(windowNs, due, schedule));
+    return ResultParts.iteration(windowNs, List.of(ok))
+        .with(IterationResult::index, index)
+        .with(IterationResult::startedAt, Instant.parse("2026-01-31T12:00:00Z"))
+        .with(IterationResult::generator, generator(windowNs, due, schedule))
+        .build();
   }
 
   /** Builds generator statistics with 24.5 µs of CPU time per request. */
   public static GeneratorResult generator(
       long windowNs, long requests, @Nullable ScheduleResult schedule) {
-    return new GeneratorResult(
+    return ResultParts.generator(
         windowNs,
         Math.round(requests * CPU_NS_PER_REQUEST),
         BUSIEST_THREAD_PCT,
@@ -173,17 +167,15 @@ public final class OpenSamples {
   }
 
   private static Scenario scenario(DriverKind driver, OpenLoad load, Iterations measurement) {
-    return new Scenario(
-        3,
-        driver,
-        Operation.PUT,
-        null,
-        Target.LEADER,
-        load,
-        new Data(8, 256, 100_000, KeyOrder.UNIFORM, 1),
-        new Iterations(1, time(1)),
-        measurement,
-        Duration.ofSeconds(5));
+    return new ScenarioBuilder()
+        .members(3)
+        .driver(driver)
+        .load(load)
+        .data(Scenarios.data(8, 256, 100_000, KeyOrder.UNIFORM, 1))
+        .warmup(new Iterations(1, time(1)))
+        .measurement(measurement)
+        .timeout(Duration.ofSeconds(5))
+        .build();
   }
 
   private static IterationLength time(int seconds) {

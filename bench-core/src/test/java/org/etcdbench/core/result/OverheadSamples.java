@@ -1,8 +1,6 @@
 package org.etcdbench.core.result;
 
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.HdrHistogram.Histogram;
 import org.etcdbench.core.scenario.Outcome;
 
@@ -29,19 +27,15 @@ public final class OverheadSamples {
             null,
             null,
             0L,
-            driverNs);
+            driverNs,
+            null);
     return new ResultSamples()
         .run(
             1,
             List.of(
-                new IterationResult(
-                    IterationResult.Kind.MEASUREMENT,
-                    1,
-                    Instant.EPOCH,
-                    WINDOW_NS,
-                    List.of(new OutcomeResult(Outcome.OK, latency, latency, null)),
-                    Map.of(),
-                    0,
-                    cost)));
+                ResultParts.iteration(
+                        WINDOW_NS, List.of(new OutcomeResult(Outcome.OK, latency, latency, null)))
+                    .with(IterationResult::generator, cost)
+                    .build()));
   }
 }

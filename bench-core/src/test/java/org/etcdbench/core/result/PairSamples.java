@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
-import org.etcdbench.core.result.BenchResult.ProfileSource;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
 
@@ -87,7 +87,7 @@ public final class PairSamples {
     List<ScenarioResult> rows = new ArrayList<>();
     for (ScenarioResult row : ROWS) {
       List<RunResult> runs = row.runs().stream().map(run -> observed(run, start, cpu)).toList();
-      rows.add(new ScenarioResult(row.scenario(), runs, row.verdict()));
+      rows.add(ResultParts.row(row.scenario(), runs, row.verdict()));
     }
     BenchResult result =
         new BenchResult(
@@ -96,10 +96,12 @@ public final class PairSamples {
             BenchResult.Status.COMPLETE,
             start.plusSeconds(side),
             start.plusSeconds(300),
-            new ProfileSource("regression", "", List.of()),
+            ResultParts.profile("regression", "", List.of()),
             ResultSamples.withMemberCpus(
                 new MemberCpus(1.0, "on the same CPU", MemberCpus.Method.SIDE_BY_SIDE)),
-            rows);
+            rows,
+            null,
+            null);
     return recorded
         ? result.withEtcdGitSha(commit).withPair(new PairSide(side, id(start, 1 - side), null))
         : result;
@@ -120,16 +122,9 @@ public final class PairSamples {
     Instant from = start.plusSeconds(10L * run.run());
     MemberMetrics member =
         new MemberMetrics("m1", "", from, from.plusSeconds(1), 2, 0, null, false, metrics);
-    return new RunResult(
-        run.run(),
-        run.position(),
-        from,
-        "",
-        run.pinned(),
-        run.before(),
-        run.after(),
-        run.iterations(),
-        new Observations(List.of(member), List.of(), null, null, null),
-        run.findings());
+    return RecordBuilder.copyOf(run)
+        .with(RunResult::startedAt, from)
+        .with(RunResult::observed, ResultParts.observations(List.of(member)).build())
+        .build();
   }
 }

@@ -5,23 +5,23 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
-import org.etcdbench.core.scenario.Data;
-import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** Builds deterministic results with real histograms of synthetic latencies. Not thread-safe. */
@@ -50,32 +50,28 @@ public final class ResultSamples {
 
   /** Returns a one-client put test with a 1 s warm-up and three 1500 ms iterations. */
   public static Scenario put(int members) {
-    return new Scenario(
-        members,
-        DriverKind.LEAN,
-        Operation.PUT,
-        null,
-        Target.LEADER,
-        new ClosedLoad(1, 1),
-        new Data(8, 256, 100_000, KeyOrder.UNIFORM, 1),
-        new Iterations(1, new IterationLength.Time(Duration.ofSeconds(1))),
-        new Iterations(3, new IterationLength.Time(Duration.ofMillis(1500))),
-        Duration.ofSeconds(5));
+    return new ScenarioBuilder()
+        .members(members)
+        .data(Scenarios.data(8, 256, 100_000, KeyOrder.UNIFORM, 1))
+        .warmup(new Iterations(1, new IterationLength.Time(Duration.ofSeconds(1))))
+        .measurement(new Iterations(3, new IterationLength.Time(Duration.ofMillis(1500))))
+        .timeout(Duration.ofSeconds(5))
+        .build();
   }
 
   /** Returns a 100-client range test with one warm-up and three iterations of 2000 requests. */
   public static Scenario range(int members, Consistency consistency) {
-    return new Scenario(
-        members,
-        DriverKind.LEAN,
-        Operation.RANGE,
-        consistency,
-        Target.ALL,
-        new ClosedLoad(100, 100),
-        new Data(8, 256, 100_000, KeyOrder.UNIFORM, 1),
-        new Iterations(1, new IterationLength.Requests(500)),
-        new Iterations(3, new IterationLength.Requests(2000)),
-        Duration.ofSeconds(5));
+    return new ScenarioBuilder()
+        .members(members)
+        .operation(Operation.RANGE)
+        .consistency(consistency)
+        .target(Target.ALL)
+        .load(new ClosedLoad(100, 100))
+        .data(Scenarios.data(8, 256, 100_000, KeyOrder.UNIFORM, 1))
+        .warmup(new Iterations(1, new IterationLength.Requests(500, false)))
+        .measurement(new Iterations(3, new IterationLength.Requests(2000, false)))
+        .timeout(Duration.ofSeconds(5))
+        .build();
   }
 
   /** Returns a typical result: two sizes, a put and a range, and three valid runs of each. */
@@ -120,7 +116,7 @@ public final class ResultSamples {
     List<Finding> findings =
         Stream.concat(runs.stream().flatMap(r -> r.findings().stream()), Arrays.stream(further))
             .toList();
-    rows.add(new ScenarioResult(scenario, runs, new Verdict(findings)));
+    rows.add(ResultParts.row(scenario, runs, new Verdict(findings)));
     return this;
   }
 
@@ -146,7 +142,7 @@ public final class ResultSamples {
   public ResultSamples withholding(Slo.Figure... figures) {
     ScenarioResult last = rows.remove(rows.size() - 1);
     rows.add(
-        new ScenarioResult(
+        ResultParts.row(
             last.scenario(),
             last.runs(),
             new Verdict(last.verdict().findings(), List.of(figures))));
@@ -155,17 +151,13 @@ public final class ResultSamples {
 
   public RunResult run(int run, List<IterationResult> iterations, Finding... findings) {
     position++;
-    return new RunResult(
-        run,
-        position,
-        START.plusSeconds(60L * position),
-        "",
-        List.of("m1=1"),
-        ClusterSnapshot.NONE,
-        ClusterSnapshot.NONE,
-        iterations,
-        null,
-        List.of(findings));
+    return ResultParts.run(iterations)
+        .with(RunResult::run, run)
+        .with(RunResult::position, position)
+        .with(RunResult::startedAt, START.plusSeconds(60L * position))
+        .with(RunResult::pinned, List.of("m1=1"))
+        .with(RunResult::findings, List.of(findings))
+        .build();
   }
 
   /** An iteration at the mean latency, of which this many requests time out. */
@@ -184,7 +176,11 @@ public final class ResultSamples {
     }
     long busyNs = outcomes.stream().mapToLong(o -> o.response().sumNs()).sum();
     long windowNs = busyNs / scenario.clients().orElseThrow() * 1002 / 1000;
-    return new IterationResult(kind, index, START, windowNs, outcomes, Map.of(), 0, null);
+    return ResultParts.iteration(windowNs, outcomes)
+        .with(IterationResult::kind, kind)
+        .with(IterationResult::index, index)
+        .with(IterationResult::startedAt, START)
+        .build();
   }
 
   /** The result of the rows so far. */
@@ -195,10 +191,13 @@ public final class ResultSamples {
         status,
         START,
         START.plusSeconds(3600),
-        new BenchResult.ProfileSource(
-            "quick", "name: quick\n", List.of("runs=3"), null, null, null, null, null, stops),
+        RecordBuilder.copyOf(ResultParts.profile("quick", "name: quick\n", List.of("runs=3")))
+            .with(BenchResult.ProfileSource::resumedStops, stops)
+            .build(),
         environment,
-        rows);
+        rows,
+        null,
+        null);
   }
 
   /** Returns the sample environment with other client libraries or driver settings. */
@@ -214,29 +213,7 @@ public final class ResultSamples {
   /** Returns the sample environment with members that were made unequal by these settings. */
   public static Environment withWhatIf(String settings) {
     Environment usual = environment("3.6.4");
-    return new Environment(
-        usual.toolVersion(),
-        usual.driver(),
-        usual.driverDetail(),
-        usual.cluster(),
-        usual.etcdVersion(),
-        usual.etcdOrigin(),
-        usual.osName(),
-        usual.osVersion(),
-        usual.arch(),
-        usual.cpuModel(),
-        usual.cpus(),
-        usual.memoryBytes(),
-        usual.jvm(),
-        usual.jvmArgs(),
-        usual.dataFileSystem(),
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        settings);
+    return RecordBuilder.copyOf(usual).with(Environment::whatIf, settings).build();
   }
 
   /** Returns the sample environment with members that were already running. */
@@ -273,6 +250,12 @@ public final class ResultSamples {
         "ext4",
         null,
         cpus,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
         null,
         null,
         null,

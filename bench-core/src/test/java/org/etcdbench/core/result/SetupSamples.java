@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.MemberSetups;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Scenario;
 import org.jspecify.annotations.Nullable;
 
@@ -37,17 +38,12 @@ public final class SetupSamples {
         local(meanMs).scenarios().get(0).runs().stream()
             .map(
                 run ->
-                    new RunResult(
-                        run.run(),
-                        run.position(),
-                        run.startedAt(),
-                        "",
-                        run.pinned(),
-                        cluster,
-                        cluster,
-                        run.iterations(),
-                        null,
-                        List.of()))
+                    RecordBuilder.copyOf(run)
+                        .with(RunResult::before, cluster)
+                        .with(RunResult::after, cluster)
+                        .with(RunResult::observed, null)
+                        .with(RunResult::findings, List.of())
+                        .build())
             .toList();
     return new ResultSamples()
         .environment(ResultSamples.ofExistingCluster())
@@ -86,44 +82,14 @@ public final class SetupSamples {
       @Nullable Integer revision,
       @Nullable String driverFingerprint) {
     Environment usual = result.environment();
-    return new BenchResult(
-        result.schemaVersion(),
-        result.id(),
-        result.status(),
-        result.startedAt(),
-        result.endedAt(),
-        result.profile(),
-        new Environment(
-            usual.toolVersion(),
-            usual.driver(),
-            driverDetail,
-            usual.cluster(),
-            usual.etcdVersion(),
-            usual.etcdOrigin(),
-            usual.osName(),
-            usual.osVersion(),
-            usual.arch(),
-            usual.cpuModel(),
-            usual.cpus(),
-            usual.memoryBytes(),
-            usual.jvm(),
-            usual.jvmArgs(),
-            usual.dataFileSystem(),
-            usual.cpuLimit(),
-            usual.memberCpus(),
-            usual.peerDelay(),
-            usual.clusterKind(),
-            usual.cpuTopology(),
-            usual.hosts(),
-            usual.whatIf(),
-            usual.tlsProvider(),
-            usual.extraRunsWithoutSyncs(),
-            usual.etcdGitSha(),
-            revision,
-            driverFingerprint,
-            usual.memberSetup()),
-        result.scenarios(),
-        null,
-        null);
+    return RecordBuilder.copyOf(result)
+        .with(
+            BenchResult::environment,
+            RecordBuilder.copyOf(usual)
+                .with(Environment::driverDetail, driverDetail)
+                .with(Environment::methodRevision, revision)
+                .with(Environment::driverFingerprint, driverFingerprint)
+                .build())
+        .build();
   }
 }

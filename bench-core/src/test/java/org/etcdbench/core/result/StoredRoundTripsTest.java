@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.junit.jupiter.api.Test;
 
 /** m1 leads, and has a fast disk. */
@@ -49,17 +50,16 @@ class StoredRoundTripsTest {
             .mapToObj(i -> metrics(i + 1, i == 0 ? FAST_MS : followers[i - 1].syncMs(), perSec))
             .toList();
     RoundTrips trips = new RoundTrips("m1", tripsMs, 0.3, lookups ? Map.of("m1", 0.3) : null);
-    return new RunResult(
-        1,
-        run.position(),
-        run.startedAt(),
-        "",
-        run.pinned(),
-        run.before(),
-        run.after(),
-        run.iterations(),
-        new Observations(members, List.of(), null, null, null, List.of(), trips),
-        List.of());
+    return RecordBuilder.copyOf(run)
+        .with(RunResult::run, 1)
+        .with(
+            RunResult::observed,
+            ResultParts.observations(members)
+                .with(Observations::membersHere, List.of())
+                .with(Observations::roundTrips, trips)
+                .build())
+        .with(RunResult::findings, List.of())
+        .build();
   }
 
   private static MemberMetrics metrics(int number, double syncMs, double perSec) {

@@ -10,7 +10,7 @@ import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.RawEtcd;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.driver.Driver;
-import org.etcdbench.core.driver.DriverSettings;
+import org.etcdbench.core.driver.DriverSamples;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.driver.StorageClient;
@@ -18,7 +18,6 @@ import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.ProfileOverride;
 import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.Finding;
-import org.etcdbench.core.run.internal.load.ScenarioDrivers;
 import org.etcdbench.core.run.internal.scenario.MeasuredRun;
 import org.etcdbench.core.run.internal.scenario.ScenarioRuns;
 import org.etcdbench.core.scenario.DriverKind;
@@ -74,7 +73,7 @@ class ApiServersIT {
   void eachWriteIsWatchedExceptEventsAndTheHistoryIsCompactedOnce() throws Exception {
     Plan plan = Profiles.parse("api.yaml", PROFILE, List.of(), MemberNames.ours());
     Scenario test = plan.scenarios().get(0);
-    try (Driver driver = ScenarioDrivers.open(test, cluster, true, Time.SYSTEM);
+    try (Driver driver = DriverSamples.open(test, cluster, true);
         RawEtcd etcd = new RawEtcd(cluster.endpoints().get(0))) {
       MeasuredRun measured = run(plan, cluster, driver);
 
@@ -104,7 +103,7 @@ class ApiServersIT {
     Scenario test = plan.scenarios().get(0);
     try (LocalClusters own = EtcdForTests.clusters("api-server-per-member");
         Cluster three = own.open(3, "per-member");
-        Driver driver = ScenarioDrivers.open(test, three, true, Time.SYSTEM)) {
+        Driver driver = DriverSamples.open(test, three, true)) {
       run(plan, three, driver);
 
       for (Endpoint member : three.endpoints()) {
@@ -132,7 +131,8 @@ class ApiServersIT {
   @Test
   void aWriteWithAStaleRevisionReadsTheRealOneAndTriesAgain() {
     byte[] key = "stale".getBytes(StandardCharsets.UTF_8);
-    try (Driver driver = Drivers.open(DriverKind.LEAN, new DriverSettings(Duration.ofSeconds(30)));
+    try (Driver driver =
+            Drivers.open(DriverKind.LEAN, DriverSamples.settings(Duration.ofSeconds(30)));
         StorageClient client = driver.storage(cluster.endpoints().get(0))) {
       long first = client.create(key, key, 0).join().revision();
 

@@ -21,7 +21,6 @@ import org.etcdbench.core.cluster.EtcdProcesses;
 import org.etcdbench.core.cluster.RawEtcd;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.BusyMachine;
 import org.etcdbench.core.result.Finding;
@@ -34,18 +33,18 @@ import org.etcdbench.core.result.SharedCluster;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
-import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.KeyOrder;
-import org.etcdbench.core.scenario.MemberMachine;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
@@ -207,20 +206,19 @@ class BenchmarkIT {
     Rate.Phases phases =
         new Rate.Phases(
             List.of(
-                new Phase(Duration.ZERO, second, 200, 200), new Phase(second, second, 200, 400)));
+                new Phase(Duration.ZERO, second, 200, 200, null, null),
+                new Phase(second, second, 200, 400, null, null)));
     Scenario closed = put(1, "all", SOME);
-    return new Scenario(
-        1,
-        driver,
-        Operation.PUT,
-        null,
-        Target.ALL,
-        new OpenLoad(6, phases, Arrival.POISSON, 600),
-        closed.data(),
+    return new ScenarioBuilder()
+        .driver(driver)
+        .target(Target.ALL)
+        .load(new OpenLoad(6, phases, Arrival.POISSON, 600))
+        .data(closed.data())
         // a warm-up would write, too
-        new Iterations(0, new IterationLength.Requests(100)),
-        new Iterations(1, new IterationLength.Time(phases.length())),
-        closed.timeout());
+        .warmup(new Iterations(0, new IterationLength.Requests(100, false)))
+        .measurement(new Iterations(1, new IterationLength.Time(phases.length())))
+        .timeout(closed.timeout())
+        .build();
   }
 
   private static void requireSound(ScenarioResult row) {
@@ -393,53 +391,37 @@ class BenchmarkIT {
       Target target,
       ClosedLoad load,
       Duration window) {
-    return new Scenario(
-        members,
-        DriverKind.LEAN,
-        operation,
-        consistency,
-        target,
-        load,
-        new Data(8, 256, 1_000, KeyOrder.UNIFORM, 42),
-        new Iterations(1, new IterationLength.Time(Duration.ofMillis(300))),
-        new Iterations(1, new IterationLength.Time(window)),
-        Duration.ofSeconds(5));
+    return new ScenarioBuilder()
+        .members(members)
+        .operation(operation)
+        .consistency(consistency)
+        .target(target)
+        .load(load)
+        .data(Scenarios.data(8, 256, 1_000, KeyOrder.UNIFORM, 42))
+        .warmup(new Iterations(1, new IterationLength.Time(Duration.ofMillis(300))))
+        .measurement(new Iterations(1, new IterationLength.Time(window)))
+        .timeout(Duration.ofSeconds(5))
+        .build();
   }
 
   private static Benchmark sharing(
       int runs, List<Scenario> scenarios, ClusterProvider clusters, RunListener listener) {
     Plan plan =
-        new Plan(
-            new ProfileSource("it", "", List.of()),
-            scenarios,
-            runs,
-            "",
-            List.of(),
-            0,
-            Duration.ofMillis(300),
-            Duration.ofSeconds(90),
-            EtcdSecurity.NONE,
-            ObserveSettings.DEFAULT,
-            StopRules.NEVER,
-            MemberMachine.SHARED,
-            FreshMembers.REPETITION,
-            true);
-    return new Benchmark(plan, "20260101T000000Z-it", clusters, "0", Time.SYSTEM, listener);
+        Plans.builder(runs, scenarios)
+            .with(Plan::generatorWarmup, Duration.ofMillis(300))
+            .with(Plan::iterationLimit, Duration.ofSeconds(90))
+            .with(Plan::freshMembers, FreshMembers.REPETITION)
+            .with(Plan::warmUntilSteady, true)
+            .build();
+    return new Benchmark(
+        plan, Plans.session("20260101T000000Z-it", clusters, "0", Time.SYSTEM, listener), null);
   }
 
   private static Benchmark benchmark(
       List<Scenario> scenarios, ClusterProvider clusters, RunListener listener) {
     Plan plan =
-        new Plan(
-            new ProfileSource("it", "", List.of()),
-            scenarios,
-            1,
-            "",
-            List.of(),
-            0,
-            Duration.ZERO,
-            Duration.ofSeconds(90),
-            ObserveSettings.DEFAULT);
-    return new Benchmark(plan, "20260101T000000Z-it", clusters, "0", Time.SYSTEM, listener);
+        Plans.builder(1, scenarios).with(Plan::iterationLimit, Duration.ofSeconds(90)).build();
+    return new Benchmark(
+        plan, Plans.session("20260101T000000Z-it", clusters, "0", Time.SYSTEM, listener), null);
   }
 }

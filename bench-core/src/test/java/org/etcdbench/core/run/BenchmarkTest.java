@@ -39,14 +39,16 @@ class BenchmarkTest {
   private static final IterationLength SHORT = new IterationLength.Time(Duration.ofMillis(50));
 
   /** A fixed request count, so that a machine pause cannot distort the end of a window. */
-  private static final IterationLength MANY = new IterationLength.Requests(20_000);
+  private static final IterationLength MANY = new IterationLength.Requests(20_000, false);
 
   private static Scenario scenario(int members, IterationLength length) {
     return Scenarios.put(members, Target.ALL, new ClosedLoad(3, 8), 1, 2, length);
   }
 
   private static Benchmark.End run(Plan plan, ClusterProvider clusters, LineRecorder listening) {
-    return new Benchmark(plan, "test-id", clusters, "1.2.3", Time.SYSTEM, listening).run();
+    return new Benchmark(
+            plan, Plans.session("test-id", clusters, "1.2.3", Time.SYSTEM, listening), null)
+        .run();
   }
 
   private static LineRecorder interruptingAt(String line) {
@@ -204,16 +206,18 @@ class BenchmarkTest {
             HeapReserve.giveUp();
           }
         };
-    IterationLength endless = new IterationLength.Requests(1L << 39);
+    IterationLength endless = new IterationLength.Requests(1L << 39, false);
 
     Benchmark.End end =
         new Benchmark(
                 Plans.of(2, scenario(3, SHORT), scenario(7, endless)),
-                "test-id",
-                clusters,
-                "1.2.3",
-                Time.SYSTEM,
-                new RecordingListener(RecordingListener.Moment.CONNECTED, inSecondRun))
+                Plans.session(
+                    "test-id",
+                    clusters,
+                    "1.2.3",
+                    Time.SYSTEM,
+                    new RecordingListener(RecordingListener.Moment.CONNECTED, inSecondRun)),
+                null)
             .run();
 
     assertThat(end.result().status()).isEqualTo(Status.FAILED);
@@ -268,7 +272,10 @@ class BenchmarkTest {
     Plan plan = Plans.of(1, scenario(3, MANY));
 
     BenchResult result =
-        new Benchmark(plan, "id", new NoClusters(), "1", new Ahead(skippedNs), listener)
+        new Benchmark(
+                plan,
+                Plans.session("id", new NoClusters(), "1", new Ahead(skippedNs), listener),
+                null)
             .run()
             .result();
 
@@ -468,7 +475,8 @@ class BenchmarkTest {
   void cutsOffAnIterationThatTakesTooLong() {
     LineRecorder listening = new LineRecorder();
     Plan plan =
-        Plans.limited(Duration.ofMillis(60), scenario(3, new IterationLength.Requests(1L << 39)));
+        Plans.limited(
+            Duration.ofMillis(60), scenario(3, new IterationLength.Requests(1L << 39, false)));
 
     Benchmark.End end = run(plan, new NoClusters(), listening);
 

@@ -15,18 +15,17 @@ import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.result.TrialReason;
 import org.etcdbench.core.result.TrialVerdict;
 import org.etcdbench.core.scenario.Arrival;
-import org.etcdbench.core.scenario.Data;
-import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.OpenLoad;
-import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
@@ -49,17 +48,15 @@ class CapacityBenchmarkIT {
   private CapacityResult ask(double perSec, String target, int valueBytes, String... etcdArgs)
       throws Exception {
     Scenario test =
-        new Scenario(
-            3,
-            DriverKind.LEAN,
-            Operation.PUT,
-            null,
-            Target.ALL,
-            new OpenLoad(2, new Rate.Constant(perSec), Arrival.POISSON, 500),
-            new Data(8, valueBytes, 10, KeyOrder.SEQUENTIAL, 1),
-            new Iterations(0, SECOND),
-            new Iterations(1, SECOND),
-            Duration.ofSeconds(5));
+        new ScenarioBuilder()
+            .members(3)
+            .target(Target.ALL)
+            .load(new OpenLoad(2, new Rate.Constant(perSec), Arrival.POISSON, 500))
+            .data(Scenarios.data(8, valueBytes, 10, KeyOrder.SEQUENTIAL, 1))
+            .warmup(new Iterations(0, SECOND))
+            .measurement(new Iterations(1, SECOND))
+            .timeout(Duration.ofSeconds(5))
+            .build();
     CapacityPlan plan =
         new CapacityPlan(Plans.of(1, test), List.of(Slo.parse(target)), Effort.QUICK, perSec);
     List<CapacityTrial> told = new ArrayList<>();
@@ -77,7 +74,7 @@ class CapacityBenchmarkIT {
       Benchmark.End end =
           new CapacityBenchmark(
                   plan,
-                  new Session("it", clusters, "test", Time.SYSTEM, new RunListener() {}),
+                  Plans.session("it", clusters, "test", Time.SYSTEM, new RunListener() {}),
                   listener)
               .run();
 

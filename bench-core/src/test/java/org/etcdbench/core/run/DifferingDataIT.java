@@ -86,12 +86,14 @@ class DifferingDataIT {
                         new ClosedLoad(3, 3),
                         0,
                         1,
-                        new IterationLength.Requests(100))),
-                "20260101T000000Z-it",
-                members.clusters(),
-                "0",
-                Time.SYSTEM,
-                new RecordingListener(() -> {}))
+                        new IterationLength.Requests(100, false))),
+                Plans.session(
+                    "20260101T000000Z-it",
+                    members.clusters(),
+                    "0",
+                    Time.SYSTEM,
+                    new RecordingListener(() -> {})),
+                null)
             .run();
     assertThat(end.failed()).isEmpty();
     return end.result();

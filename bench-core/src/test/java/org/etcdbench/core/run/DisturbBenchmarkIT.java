@@ -30,18 +30,17 @@ import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.core.run.internal.disturb.AuditedKeys;
 import org.etcdbench.core.run.internal.load.Elections;
 import org.etcdbench.core.scenario.Arrival;
-import org.etcdbench.core.scenario.Data;
-import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.OpenLoad;
-import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.tier.TimingTest;
 import org.etcdbench.core.time.Time;
@@ -60,17 +59,15 @@ class DisturbBenchmarkIT {
   Path workRoot;
 
   private static Scenario writes(int members) {
-    return new Scenario(
-        members,
-        DriverKind.LEAN,
-        Operation.PUT,
-        null,
-        Target.ALL,
-        new OpenLoad(members, new Rate.Constant(100), Arrival.CONSTANT, 5000),
-        new Data(8, 64, 1000, KeyOrder.SEQUENTIAL, 1),
-        new Iterations(0, SECOND),
-        new Iterations(1, SECOND),
-        Duration.ofSeconds(10));
+    return new ScenarioBuilder()
+        .members(members)
+        .target(Target.ALL)
+        .load(new OpenLoad(members, new Rate.Constant(100), Arrival.CONSTANT, 5000))
+        .data(Scenarios.data(8, 64, 1000, KeyOrder.SEQUENTIAL, 1))
+        .warmup(new Iterations(0, SECOND))
+        .measurement(new Iterations(1, SECOND))
+        .timeout(Duration.ofSeconds(10))
+        .build();
   }
 
   private LocalClusters clusters(String... args) throws Exception {
@@ -80,11 +77,11 @@ class DisturbBenchmarkIT {
 
   private static BenchResult disturb(LocalClusters clusters, String... events) {
     DisturbPlan plan =
-        new DisturbPlan(Plans.of(1, writes(3)), Script.parse(List.of(events)), Map.of());
+        new DisturbPlan(Plans.of(1, writes(3)), Script.parse(List.of(events)), Map.of(), false);
     Benchmark.End end =
         new DisturbBenchmark(
                 plan,
-                new Session("it", clusters, "test", Time.SYSTEM, new RunListener() {}),
+                Plans.session("it", clusters, "test", Time.SYSTEM, new RunListener() {}),
                 new DisturbListener() {})
             .run();
     assertThat(end.failed()).isEmpty();
@@ -206,7 +203,7 @@ class DisturbBenchmarkIT {
       AuditedKeys.check(audited, cluster, cluster.endpoints(), ledger, Time.SYSTEM);
 
       assertThat(ledger.audit())
-          .isEqualTo(new WriteAudit(count, 0, 0, Map.of(), 0, List.of(), List.of("m1")));
+          .isEqualTo(new WriteAudit(count, 0, 0, Map.of(), 0, List.of(), List.of("m1"), null));
 
       cluster.memberControl().orElseThrow().kill("m1");
       assertThatThrownBy(

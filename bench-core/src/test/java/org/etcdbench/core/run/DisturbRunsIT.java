@@ -66,7 +66,7 @@ class DisturbRunsIT {
             "{ members: 1, generator-warmup: 0s, scenarios: [{ operation: put, target: all, rate: 200 }] }",
             List.of(ProfileOverride.parse("runs=2")),
             MemberNames.ours());
-    return new DisturbPlan(plan, Script.parse(List.of(events)), Map.of());
+    return new DisturbPlan(plan, Script.parse(List.of(events)), Map.of(), false);
   }
 
   @Test
@@ -89,7 +89,7 @@ class DisturbRunsIT {
               Stream.of(first, second)
                   .map(
                       clusters ->
-                          new Session(
+                          Plans.session(
                               "it", clusters, "test", new WithoutCalm(), new RunListener() {}))
                   .map(session -> new DisturbBenchmark(disturb, session, listener))
                   .toList());
@@ -117,7 +117,7 @@ class DisturbRunsIT {
     LocalSettings settings = EtcdForTests.syncing(EtcdForTests.any(), workRoot);
     try (LocalClusters clusters = LocalClusters.prepare(settings, Time.SYSTEM)) {
       Session session =
-          new Session("it", clusters.allowingStalls(), "test", Time.SYSTEM, new RunListener() {});
+          Plans.session("it", clusters.allowingStalls(), "test", Time.SYSTEM, new RunListener() {});
 
       BenchResult result = new DisturbBenchmark(disturb, session, interrupts).run().result();
 
@@ -138,11 +138,12 @@ class DisturbRunsIT {
             "{ members: 3, generator-warmup: 0s, scenarios: [{ operation: put, target: m2, conns: 1, rate: 100 }] }",
             List.of(),
             MemberNames.ours());
-    DisturbPlan disturb = new DisturbPlan(plan, Script.parse(List.of("kill-m2@2s")), Map.of());
+    DisturbPlan disturb =
+        new DisturbPlan(plan, Script.parse(List.of("kill-m2@2s")), Map.of(), false);
 
     try (LocalClusters clusters =
         LocalClusters.prepare(EtcdForTests.settings(EtcdForTests.any(), workRoot), Time.SYSTEM)) {
-      Session session = new Session("it", clusters, "test", Time.SYSTEM, new RunListener() {});
+      Session session = Plans.session("it", clusters, "test", Time.SYSTEM, new RunListener() {});
       BenchResult result =
           new DisturbBenchmark(disturb, session, new DisturbListener() {}).run().result();
 

@@ -18,6 +18,7 @@ import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.WhatIf;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,7 +55,7 @@ class EstimateTest {
     assertThat(Estimate.ofRuns(sharing))
         .isEqualTo(
             Stream.of(scenarios)
-                .map(scenario -> Estimate.ofRun(sharing, scenario).multipliedBy(2))
+                .map(scenario -> Estimate.ofEachRun(sharing).apply(scenario).multipliedBy(2))
                 .reduce(Duration.ZERO, Duration::plus));
   }
 
@@ -64,12 +65,18 @@ class EstimateTest {
     Scenario[] sizes = {put(3, 100, 0, minute), put(7, 100, 0, minute)};
 
     assertThat(
-            Estimate.of(Plans.on(new MemberMachine(CpuShare.Rule.EQUAL, PeerDelay.NONE), 1, sizes)))
+            Estimate.of(
+                Plans.on(
+                    new MemberMachine(
+                        CpuShare.Rule.EQUAL, PeerDelay.NONE, Pairing.SIMULTANEOUS, WhatIf.NONE),
+                    1,
+                    sizes)))
         .isBetween(Duration.ofSeconds(180), Duration.ofSeconds(190));
     assertThat(
             Estimate.of(
                 Plans.on(
-                    new MemberMachine(CpuShare.Rule.EQUAL, PeerDelay.NONE, Pairing.ALTERNATING),
+                    new MemberMachine(
+                        CpuShare.Rule.EQUAL, PeerDelay.NONE, Pairing.ALTERNATING, WhatIf.NONE),
                     1,
                     sizes)))
         .isBetween(Duration.ofSeconds(360), Duration.ofSeconds(370));
@@ -78,7 +85,7 @@ class EstimateTest {
   @ParameterizedTest
   @CsvSource({"1, 1", "9, 1", "1, 100000", "9, 100000", "3, 100"})
   void isPositiveAndFiniteForRequests(int members, int clients) {
-    Scenario scenario = put(members, clients, 1, new IterationLength.Requests(1_000_000));
+    Scenario scenario = put(members, clients, 1, new IterationLength.Requests(1_000_000, false));
 
     assertThat(Estimate.assumedPerSec(scenario)).isPositive().isFinite();
     assertThat(Estimate.ofRun(scenario)).isBetween(CLUSTER.plusSeconds(1), Duration.ofHours(5));
@@ -86,20 +93,20 @@ class EstimateTest {
 
   @Test
   void takesLongerForMoreRequestsMoreMembersAndFewerClients() {
-    Duration base = Estimate.ofRun(put(3, 10, 0, new IterationLength.Requests(10_000)));
+    Duration base = Estimate.ofRun(put(3, 10, 0, new IterationLength.Requests(10_000, false)));
 
     assertThat(
             List.of(
-                put(3, 10, 0, new IterationLength.Requests(20_000)),
-                put(7, 10, 0, new IterationLength.Requests(10_000)),
-                put(3, 5, 0, new IterationLength.Requests(10_000)),
-                put(3, 10, 1, new IterationLength.Requests(10_000))))
+                put(3, 10, 0, new IterationLength.Requests(20_000, false)),
+                put(7, 10, 0, new IterationLength.Requests(10_000, false)),
+                put(3, 5, 0, new IterationLength.Requests(10_000, false)),
+                put(3, 10, 1, new IterationLength.Requests(10_000, false))))
         .allSatisfy(more -> assertThat(Estimate.ofRun(more)).isGreaterThan(base));
   }
 
   @Test
   void assumesThatReadsAreFasterThanWrites() {
-    Data data = new Data(8, 64, 1000, KeyOrder.UNIFORM, 1);
+    Data data = Scenarios.data(8, 64, 1000, KeyOrder.UNIFORM, 1);
 
     assertThat(Estimate.assumedPerSec(Scenarios.range(Consistency.LINEARIZABLE, data)))
         .isGreaterThan(Estimate.assumedPerSec(Scenarios.put(3, 1)));

@@ -19,6 +19,7 @@ import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.EtcdProcesses;
 import org.etcdbench.core.cluster.RawEtcd;
+import org.etcdbench.core.cluster.binary.VersionPrefix;
 import org.etcdbench.core.cluster.existing.ExistingClusters;
 import org.etcdbench.core.cluster.existing.ExistingSettings;
 import org.etcdbench.core.cluster.local.LocalClusters;
@@ -33,16 +34,14 @@ import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ServerCount;
-import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
-import org.etcdbench.core.scenario.Data;
-import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.Scenarios;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
@@ -77,17 +76,16 @@ class ExistingClusterLoadIT {
 
   private static Scenario scenario(
       Operation operation, @Nullable Consistency consistency, IterationLength length) {
-    return new Scenario(
-        3,
-        DriverKind.LEAN,
-        operation,
-        consistency,
-        Target.LEADER,
-        new ClosedLoad(1, 1),
-        new Data(8, 100, 100, KeyOrder.SEQUENTIAL, 42),
-        new Iterations(0, new IterationLength.Requests(1)),
-        new Iterations(1, length),
-        Duration.ofSeconds(5));
+    return new ScenarioBuilder()
+        .members(3)
+        .operation(operation)
+        .ttl(operation.hasLeases() ? Scenario.defaultTtl(operation) : null)
+        .consistency(consistency)
+        .data(Scenarios.data(8, 100, 100, KeyOrder.SEQUENTIAL, 42))
+        .warmup(new Iterations(0, new IterationLength.Requests(1, false)))
+        .measurement(new Iterations(1, length))
+        .timeout(Duration.ofSeconds(5))
+        .build();
   }
 
   private static Benchmark.End run(
@@ -97,18 +95,13 @@ class ExistingClusterLoadIT {
       StopRules stopRules,
       RunListener listener) {
     Plan plan =
-        new Plan(
-            Plans.SOURCE,
-            List.of(scenario),
-            runs,
-            "",
-            List.of(),
-            100,
-            generatorWarmup,
-            Duration.ofSeconds(60),
-            EtcdSecurity.NONE,
-            ObserveSettings.DEFAULT,
-            stopRules);
+        Plans.builder(runs, List.of(scenario))
+            .with(Plan::source, Plans.SOURCE)
+            .with(Plan::maxErrorPct, 100)
+            .with(Plan::generatorWarmup, generatorWarmup)
+            .with(Plan::iterationLimit, Duration.ofSeconds(60))
+            .with(Plan::stopRules, stopRules)
+            .build();
     ExistingClusters theirs =
         new ExistingClusters(
             new ExistingSettings(
@@ -117,11 +110,13 @@ class ExistingClusterLoadIT {
                 false,
                 Set.of(),
                 ExistingSettings.MODERATE_HASH_BYTES,
-                0),
+                0,
+                VersionPrefix.ANY,
+                null),
             Access.OPEN,
             new FactsFromMetrics(Access.OPEN, Time.SYSTEM),
             Time.SYSTEM);
-    return new Benchmark(plan, "it", theirs, "0", Time.SYSTEM, listener).run();
+    return new Benchmark(plan, Plans.session("it", theirs, "0", Time.SYSTEM, listener), null).run();
   }
 
   private static RunResult onlyRun(Benchmark.End end) {
@@ -195,7 +190,7 @@ class ExistingClusterLoadIT {
 
       Benchmark.End end =
           run(
-              scenario(Operation.PUT, null, new IterationLength.Requests(200)),
+              scenario(Operation.PUT, null, new IterationLength.Requests(200, false)),
               Duration.ofSeconds(1),
               1,
               StopRules.NEVER,

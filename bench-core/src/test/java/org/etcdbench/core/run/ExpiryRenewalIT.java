@@ -8,12 +8,12 @@ import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.RawEtcd;
 import org.etcdbench.core.cluster.local.LocalClusters;
+import org.etcdbench.core.driver.DriverSamples;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RunResult;
-import org.etcdbench.core.run.internal.load.ScenarioDrivers;
 import org.etcdbench.core.run.internal.scenario.ScenarioRuns;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.tier.SystemTest;
@@ -47,7 +47,7 @@ class ExpiryRenewalIT {
                   new RunListener() {},
                   plan.iterationLimit(),
                   cluster,
-                  ScenarioDrivers.open(test, cluster, false, Time.SYSTEM),
+                  DriverSamples.open(test, cluster, false),
                   test,
                   1,
                   plan.observe(),
@@ -67,9 +67,9 @@ class ExpiryRenewalIT {
         }
       }
     }
-    assertThat(LeaseChecks.of(test, Duration.ofMillis(1800)).code())
+    assertThat(LeaseChecks.of(test, Duration.ofMillis(1800), test.leases().orElseThrow()).code())
         .isEqualTo(Finding.Code.LEASE_DEADLINES);
-    assertThat(LeaseChecks.of(test, Duration.ofMillis(1801)).code())
+    assertThat(LeaseChecks.of(test, Duration.ofMillis(1801), test.leases().orElseThrow()).code())
         .isEqualTo(Finding.Code.LEASES_STAGGERED);
   }
 }

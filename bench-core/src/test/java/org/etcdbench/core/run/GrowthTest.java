@@ -32,7 +32,7 @@ class GrowthTest {
   void countsTheUnmeasuredPutsAroundEachWindow() {
     Scenario scenario =
         Scenarios.put(
-            3, Target.ALL, new ClosedLoad(1, 1000), 0, 1, new IterationLength.Requests(100));
+            3, Target.ALL, new ClosedLoad(1, 1000), 0, 1, new IterationLength.Requests(100, false));
 
     assertThat(Growth.of(Plans.of(1, scenario))).isEqualTo(new Growth(6100 * 408, false));
   }
@@ -46,7 +46,7 @@ class GrowthTest {
 
   @Test
   void doesNotCountTheGeneratorsWarmupWhichWritesNothingToMembersOfOthers() {
-    Scenario scenario = puts(0, 1, new IterationLength.Requests(100));
+    Scenario scenario = puts(0, 1, new IterationLength.Requests(100, false));
 
     assertThat(Growth.of(Plans.warmed(Duration.ofSeconds(1), scenario)))
         .isEqualTo(Growth.of(Plans.of(1, scenario)));
@@ -55,7 +55,7 @@ class GrowthTest {
   /** etcd 3.5.16 grows by about 4,100 bytes for each such put. */
   @Test
   void countsAWholePageForARecordOfJustOverHalfAPage() {
-    Data data = new Data(8, 2048, 40, KeyOrder.UNIFORM, 1);
+    Data data = Scenarios.data(8, 2048, 40, KeyOrder.UNIFORM, 1);
 
     assertThat(Growth.of(Plans.of(1, Scenarios.range(Consistency.LINEARIZABLE, data))))
         .isEqualTo(new Growth(40 * 4196, false));
@@ -63,7 +63,7 @@ class GrowthTest {
 
   @Test
   void countsTheKeysThatReadsNeed() {
-    Data data = new Data(8, 64, 40, KeyOrder.UNIFORM, 1);
+    Data data = Scenarios.data(8, 64, 40, KeyOrder.UNIFORM, 1);
 
     assertThat(Growth.of(Plans.of(2, Scenarios.range(Consistency.LINEARIZABLE, data))))
         .isEqualTo(new Growth(2 * 40 * 408, false));

@@ -22,14 +22,17 @@ import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.MemberMachine;
+import org.etcdbench.core.scenario.Pairing;
 import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.WhatIf;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,28 +67,21 @@ class HeadlineRunsTest {
 
   private static Plan plan(SizeRuns sizeRuns, FreshMembers fresh, Scenario... tests) {
     Plan plan = Plans.of(2, tests);
-    return new Plan(
-        plan.source(),
-        plan.scenarios(),
-        plan.runs(),
-        plan.etcdVersion(),
-        plan.etcdArgs(),
-        plan.maxErrorPct(),
-        plan.generatorWarmup(),
-        plan.iterationLimit(),
-        plan.security(),
-        ObserveSettings.DEFAULT,
-        plan.stopRules(),
-        new MemberMachine(CpuShare.Rule.EQUAL, PeerDelay.NONE),
-        fresh,
-        false,
-        false,
-        plan.etcdEnv(),
-        sizeRuns);
+    return RecordBuilder.copyOf(plan)
+        .with(Plan::observe, ObserveSettings.DEFAULT)
+        .with(
+            Plan::machine,
+            new MemberMachine(
+                CpuShare.Rule.EQUAL, PeerDelay.NONE, Pairing.SIMULTANEOUS, WhatIf.NONE))
+        .with(Plan::freshMembers, fresh)
+        .with(Plan::warmUntilSteady, false)
+        .with(Plan::forked, false)
+        .with(Plan::sizeRuns, sizeRuns)
+        .build();
   }
 
   private Session session(MemberCpus cpus, RunListener listener) {
-    return new Session(
+    return Plans.session(
         "test-id",
         new Clusters(cpus, new CopyOnWriteArrayList<>(), onOneCpu, slowDisk),
         "1.2.3",
@@ -293,7 +289,10 @@ class HeadlineRunsTest {
     try (ResultStore store = ResultStore.create(folder, Time.SYSTEM.now(), "sizes")) {
       Clusters clusters = new Clusters(UNAVAILABLE, new CopyOnWriteArrayList<>(), onOneCpu, false);
       store.finish(
-          new Benchmark(PLAN, store.id(), clusters, "1.2.3", Time.SYSTEM, new RunListener() {})
+          new Benchmark(
+                  PLAN,
+                  Plans.session(store.id(), clusters, "1.2.3", Time.SYSTEM, new RunListener() {}),
+                  null)
               .run()
               .result());
 

@@ -79,20 +79,23 @@ class LaggingMemberIT {
 
   private static RunResult measure(WatchedClusters clusters, Runnable afterTheLoad) {
     Scenario put =
-        Scenarios.put(3, Target.ALL, new ClosedLoad(3, 3), 0, 1, new IterationLength.Requests(100));
+        Scenarios.put(
+            3, Target.ALL, new ClosedLoad(3, 3), 0, 1, new IterationLength.Requests(100, false));
     Benchmark.End end =
         new Benchmark(
                 Plans.of(1, put),
-                "20260101T000000Z-it",
-                clusters,
-                "0",
-                Time.SYSTEM,
-                new RecordingListener(() -> {}) {
-                  @Override
-                  public void observed(Scenario scenario, int run, List<SeriesPoint> points) {
-                    afterTheLoad.run();
-                  }
-                })
+                Plans.session(
+                    "20260101T000000Z-it",
+                    clusters,
+                    "0",
+                    Time.SYSTEM,
+                    new RecordingListener(() -> {}) {
+                      @Override
+                      public void observed(Scenario scenario, int run, List<SeriesPoint> points) {
+                        afterTheLoad.run();
+                      }
+                    }),
+                null)
             .run();
     return end.result().scenarios().get(0).runs().get(0);
   }

@@ -69,7 +69,7 @@ class MemberChangesIT {
   @Test
   void voidsARunInWhichAMemberWasKilledAndStartedAgain() throws Exception {
     Restartable member = new Restartable("3.5");
-    MetricsTarget target = new MetricsTarget("m1", URI.create(member.client + "/metrics"));
+    MetricsTarget target = new MetricsTarget("m1", URI.create(member.client + "/metrics"), null);
     Scraper scraper = new Scraper(Time.SYSTEM, List.of(target), Access.OPEN.tls().sslContext());
     Process first = member.start();
     try {
@@ -103,10 +103,11 @@ class MemberChangesIT {
                 EtcdForTests.settings(EtcdForTests.version("3.5"), workRoot), Time.SYSTEM);
         Cluster cluster = clusters.open(3, "paused")) {
       List<MetricsTarget> targets = new ArrayList<>();
-      cluster.metricsUrls().forEach((name, url) -> targets.add(new MetricsTarget(name, url)));
+      cluster.metricsUrls().forEach((name, url) -> targets.add(new MetricsTarget(name, url, null)));
       String leader = cluster.control().leadership().leader();
       RunObserver observer =
-          RunObserver.start(targets, Access.OPEN.tls().sslContext(), Map.of(), Time.SYSTEM);
+          RunObserver.start(
+              targets, Access.OPEN.tls().sslContext(), Map.of(), Map.of(), Time.SYSTEM);
       ProcessHandle process = EtcdProcesses.member(workRoot, leader);
       EtcdProcesses.pause(process);
       try {

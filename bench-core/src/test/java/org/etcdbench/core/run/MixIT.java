@@ -63,7 +63,11 @@ class MixIT {
     try (LocalClusters clusters =
         LocalClusters.prepare(EtcdForTests.settings(EtcdForTests.any(), workRoot), Time.SYSTEM)) {
       Benchmark.End end =
-          new Benchmark(plan, "mix", clusters, "test", Time.SYSTEM, new RunListener() {}).run();
+          new Benchmark(
+                  plan,
+                  Plans.session("mix", clusters, "test", Time.SYSTEM, new RunListener() {}),
+                  null)
+              .run();
 
       assertThat(end.failed()).isEmpty();
       List<ScenarioResult> rows = end.result().scenarios();

@@ -119,7 +119,7 @@ class ObserveSettingsTest {
         .withMessage(
             "metrics-urls: metrics URL must not contain a user name or password, got one for host c");
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new MetricsTarget("m1", URI.create("http://:secret@c:1/")))
+        .isThrownBy(() -> new MetricsTarget("m1", URI.create("http://:secret@c:1/"), null))
         .withMessageNotContaining("secret");
   }
 

@@ -21,6 +21,7 @@ import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.ControlPlane;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.GrpcControlPlane;
+import org.etcdbench.core.cluster.binary.VersionPrefix;
 import org.etcdbench.core.cluster.existing.ExistingClusters;
 import org.etcdbench.core.cluster.existing.ExistingSettings;
 import org.etcdbench.core.driver.Endpoint;
@@ -133,7 +134,9 @@ final class OwnMembers implements AutoCloseable {
             false,
             Set.of(),
             ExistingSettings.MODERATE_HASH_BYTES,
-            0),
+            0,
+            VersionPrefix.ANY,
+            null),
         Access.OPEN,
         new FactsFromMetrics(Access.OPEN, Time.SYSTEM),
         Time.SYSTEM);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.etcdbench.core.scenario.IterationLength;
@@ -36,13 +37,13 @@ class PlanTest {
         refusal("runs must be 1..1000, got: 1001", () -> Plans.of(1001, ROW)),
         refusal(
             "max-error-pct must be 0..100, got: -0.1",
-            () -> Plans.plan(1, -0.1, SECOND, SECOND, ROW)),
+            () -> Plans.builder(1, List.of(ROW)).with(Plan::maxErrorPct, -0.1).build()),
         refusal(
             "max-error-pct must be 0..100, got: 100.5",
-            () -> Plans.plan(1, 100.5, SECOND, SECOND, ROW)),
+            () -> Plans.builder(1, List.of(ROW)).with(Plan::maxErrorPct, 100.5).build()),
         refusal(
             "max-error-pct must be 0..100, got: NaN",
-            () -> Plans.plan(1, Double.NaN, SECOND, SECOND, ROW)),
+            () -> Plans.builder(1, List.of(ROW)).with(Plan::maxErrorPct, Double.NaN).build()),
         refusal(
             "generator-warmup must be >= 0 and <= 8760h, got: -1s",
             () -> Plans.warmed(SECOND.negated(), ROW)),
@@ -65,7 +66,12 @@ class PlanTest {
   @Test
   void includesTheBounds() {
     assertThat(Plans.of(1, lasting(Plan.LONGEST_RUN)).runs()).isEqualTo(1);
-    assertThat(Plans.plan(1000, 100, Duration.ZERO, Duration.ofNanos(1), ROW).runs())
+    assertThat(
+            Plans.builder(1000, List.of(ROW))
+                .with(Plan::maxErrorPct, 100.0)
+                .with(Plan::iterationLimit, Duration.ofNanos(1))
+                .build()
+                .runs())
         .isEqualTo(1000);
   }
 

@@ -2,80 +2,85 @@ package org.etcdbench.core.run;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
+import org.etcdbench.core.result.ResultParts;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.MemberMachine;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.time.Time;
 
-/** Plans for tests. */
-final class Plans {
-  static final ProfileSource SOURCE = new ProfileSource("test", "name: test", List.of());
-  private static final Duration LIMIT = Duration.ofMinutes(1);
+/** Plans for tests, and the sessions that run them. */
+public final class Plans {
+  static final ProfileSource SOURCE = ResultParts.profile("test", "name: test", List.of());
 
   private Plans() {}
 
+  /** Starts from a plan without security, stop rules or a warm-up of the generator. */
+  public static RecordBuilder<Plan> builder(int runs, List<Scenario> scenarios) {
+    return RecordBuilder.copyOf(
+        new Plan(
+            SOURCE,
+            scenarios,
+            runs,
+            "",
+            List.of(),
+            0,
+            Duration.ZERO,
+            Duration.ofMinutes(1),
+            EtcdSecurity.NONE,
+            ObserveSettings.DEFAULT,
+            StopRules.NEVER,
+            MemberMachine.SHARED,
+            FreshMembers.TEST,
+            false,
+            false,
+            Map.of(),
+            null,
+            null));
+  }
+
   static Plan of(int runs, Scenario... scenarios) {
-    return plan(runs, 0, Duration.ZERO, LIMIT, scenarios);
+    return builder(runs, List.of(scenarios)).build();
   }
 
   /** Returns a plan with the given member resources. */
   static Plan on(MemberMachine machine, int runs, Scenario... scenarios) {
-    return new Plan(
-        SOURCE,
-        List.of(scenarios),
-        runs,
-        "",
-        List.of(),
-        0,
-        Duration.ZERO,
-        LIMIT,
-        EtcdSecurity.NONE,
-        ObserveSettings.DEFAULT,
-        StopRules.NEVER,
-        machine);
+    return builder(runs, List.of(scenarios)).with(Plan::machine, machine).build();
   }
 
   /** Returns a plan whose tests share one cluster per size and repetition. */
   static Plan sharing(int runs, Scenario... scenarios) {
-    return new Plan(
-        SOURCE,
-        List.of(scenarios),
-        runs,
-        "",
-        List.of(),
-        0,
-        Duration.ZERO,
-        LIMIT,
-        EtcdSecurity.NONE,
-        ObserveSettings.DEFAULT,
-        StopRules.NEVER,
-        MemberMachine.SHARED,
-        FreshMembers.REPETITION,
-        false);
+    return builder(runs, List.of(scenarios))
+        .with(Plan::freshMembers, FreshMembers.REPETITION)
+        .build();
   }
 
   static Plan warmed(Duration generatorWarmup, Scenario... scenarios) {
-    return plan(1, 0, generatorWarmup, LIMIT, scenarios);
+    return builder(1, List.of(scenarios)).with(Plan::generatorWarmup, generatorWarmup).build();
   }
 
   static Plan limited(Duration iterationLimit, Scenario... scenarios) {
-    return plan(1, 0, Duration.ZERO, iterationLimit, scenarios);
+    return builder(1, List.of(scenarios)).with(Plan::iterationLimit, iterationLimit).build();
   }
 
-  static Plan plan(
-      int runs,
-      double maxErrorPct,
-      Duration generatorWarmup,
-      Duration iterationLimit,
-      Scenario... scenarios) {
-    return new Plan(
-        SOURCE,
-        List.of(scenarios),
-        runs,
-        "",
-        List.of(),
-        maxErrorPct,
-        generatorWarmup,
-        iterationLimit,
-        ObserveSettings.DEFAULT);
+  /** Returns a session in one process, with only the built-in drivers. */
+  public static Session session(
+      String id, ClusterProvider clusters, String toolVersion, Time time, RunListener listener) {
+    return new Session(
+        id,
+        clusters,
+        toolVersion,
+        time,
+        listener,
+        test -> {
+          throw new AssertionError("not a built-in test: " + test.id());
+        },
+        Optional.empty(),
+        Optional.empty(),
+        Map.of(),
+        Optional.empty());
   }
 }

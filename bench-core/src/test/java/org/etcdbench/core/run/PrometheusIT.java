@@ -12,21 +12,19 @@ import java.util.function.Consumer;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.observe.Prometheus;
-import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ServerCount;
 import org.etcdbench.core.scenario.ClosedLoad;
-import org.etcdbench.core.scenario.Data;
-import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.KeyOrder;
-import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
@@ -129,30 +127,25 @@ class PrometheusIT {
 
   private static RunResult run(WatchedClusters clusters, RunListener listener) {
     Scenario scenario =
-        new Scenario(
-            3,
-            DriverKind.LEAN,
-            Operation.PUT,
-            null,
-            Target.ALL,
-            new ClosedLoad(3, 12),
-            new Data(8, 256, 1_000, KeyOrder.UNIFORM, 42),
-            new Iterations(0, new IterationLength.Requests(1)),
-            new Iterations(1, new IterationLength.Requests(600)),
-            Duration.ofSeconds(5));
+        new ScenarioBuilder()
+            .members(3)
+            .target(Target.ALL)
+            .load(new ClosedLoad(3, 12))
+            .data(Scenarios.data(8, 256, 1_000, KeyOrder.UNIFORM, 42))
+            .warmup(new Iterations(0, new IterationLength.Requests(1, false)))
+            .measurement(new Iterations(1, new IterationLength.Requests(600, false)))
+            .timeout(Duration.ofSeconds(5))
+            .build();
     Plan plan =
-        new Plan(
-            new ProfileSource("it", "", List.of()),
-            List.of(scenario),
-            1,
-            "",
-            List.of(),
-            0,
-            Duration.ZERO,
-            Duration.ofSeconds(90),
-            ObserveSettings.DEFAULT);
+        Plans.builder(1, List.of(scenario))
+            .with(Plan::iterationLimit, Duration.ofSeconds(90))
+            .build();
     Benchmark.End end =
-        new Benchmark(plan, "20260101T000000Z-it", clusters, "0", Time.SYSTEM, listener).run();
+        new Benchmark(
+                plan,
+                Plans.session("20260101T000000Z-it", clusters, "0", Time.SYSTEM, listener),
+                null)
+            .run();
     assertThat(end.failed()).isEmpty();
     return end.result().scenarios().get(0).runs().get(0);
   }

@@ -154,11 +154,13 @@ class QuotaIT extends RunsOnExistingMembers {
       Benchmark.End end =
           new Benchmark(
                   plan(scenario, 1, Duration.ofSeconds(1)),
-                  "20260101T000000Z-it",
-                  existing(cluster, growth ? Set.of(Allowance.GROWTH) : Set.of()),
-                  "0",
-                  Time.SYSTEM,
-                  new RecordingListener(() -> {}))
+                  Plans.session(
+                      "20260101T000000Z-it",
+                      existing(cluster, growth ? Set.of(Allowance.GROWTH) : Set.of()),
+                      "0",
+                      Time.SYSTEM,
+                      new RecordingListener(() -> {})),
+                  null)
               .run();
 
       assertThat(end.failed()).isEmpty();

@@ -19,7 +19,7 @@ import org.etcdbench.core.coordination.BrokenPromises;
 import org.etcdbench.core.coordination.MassExpiry;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
-import org.etcdbench.core.driver.DriverSettings;
+import org.etcdbench.core.driver.DriverSamples;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.driver.coordination.Coordinator;
@@ -27,7 +27,6 @@ import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RunResult;
-import org.etcdbench.core.run.internal.load.ScenarioDrivers;
 import org.etcdbench.core.run.internal.scenario.ScenarioRuns;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
@@ -94,12 +93,17 @@ class RaisedTtlIT {
     BrokenPromises broken = new BrokenPromises();
     String prefix = "/" + kind + endSeconds + "/";
     try (RawEtcd raw = new RawEtcd(member);
-        Driver driver = Drivers.open(kind, new DriverSettings(Await.LIMIT));
+        Driver driver = Drivers.open(kind, DriverSamples.settings(Await.LIMIT));
         Connection connection = driver.connect(member);
         Coordinator other = connection.coordinator();
         MassExpiry expiry =
             new MassExpiry(
-                connection.coordinator(), Duration.ofSeconds(5), prefix, lateness, broken, time)) {
+                List.of(connection.coordinator()),
+                Duration.ofSeconds(5),
+                prefix,
+                lateness,
+                broken,
+                time)) {
       expiry.holdMore(1);
       expiry.letGo();
       time.advance(Duration.ofSeconds(endSeconds));
@@ -157,7 +161,7 @@ class RaisedTtlIT {
             new RunListener() {},
             plan.iterationLimit(),
             cluster,
-            ScenarioDrivers.open(test, cluster, true, Time.SYSTEM),
+            DriverSamples.open(test, cluster, true),
             test,
             1,
             plan.observe(),

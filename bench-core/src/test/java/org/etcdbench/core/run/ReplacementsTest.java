@@ -42,7 +42,12 @@ class ReplacementsTest {
 
   private static Scenario test(int members) {
     return Scenarios.put(
-        members, Target.ALL, new ClosedLoad(1, 32), 0, 1, new IterationLength.Requests(REQUESTS));
+        members,
+        Target.ALL,
+        new ClosedLoad(1, 32),
+        0,
+        1,
+        new IterationLength.Requests(REQUESTS, false));
   }
 
   /** Allows one replacement per test. Findings are given by the position of their run. */
@@ -55,7 +60,7 @@ class ReplacementsTest {
                     .map(code -> new Finding(code, "evidence"))
                     .toList());
     Session session =
-        new Session(ResultStore.id(Instant.EPOCH, "test"), clusters, "0", Time.SYSTEM, listening);
+        Plans.session(ResultStore.id(Instant.EPOCH, "test"), clusters, "0", Time.SYSTEM, listening);
     return new Benchmark(plan, session, null, replacements).run().result();
   }
 
@@ -149,7 +154,7 @@ class ReplacementsTest {
             .at(List.of(new MemberHost("m2", "h2", null, true)));
     Optional<BenchResult> stored = Optional.of(samples.row(test(3), List.of(good, lost)).build());
     Plan plan = Plans.of(2, test(3));
-    Session session = new Session("id", new NoClusters(), "0", Time.SYSTEM, listening);
+    Session session = Plans.session("id", new NoClusters(), "0", Time.SYSTEM, listening);
 
     ReplacedRun dropped =
         new ReplacedRun(lost.findings().get(0), lost, new ReplacedRun.Kept(List.of(), 0, false));

@@ -33,8 +33,10 @@ import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.run.internal.prefill.InitialData;
 import org.etcdbench.core.run.internal.scenario.HeldCluster;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Database;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.core.tier.EachEtcdVersion;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
@@ -63,7 +65,8 @@ class RestoreIT {
                 MemberNames.ours())
             .scenarios()
             .get(0);
-    return InitialData.of(List.of(reads.on(database)), List.of());
+    return InitialData.of(
+        List.of(ScenarioBuilder.copyOf(reads).database(database).build()), List.of());
   }
 
   private DatabaseCache cache(EtcdBinary etcd) {
@@ -94,17 +97,9 @@ class RestoreIT {
           }
         };
     Session session =
-        new Session(
-            "test",
-            clusters,
-            "test",
-            Time.SYSTEM,
-            listener,
-            test -> {
-              throw new AssertionError("no load runs");
-            },
-            Optional.empty(),
-            images);
+        RecordBuilder.copyOf(Plans.session("test", clusters, "test", Time.SYSTEM, listener))
+            .with(Session::images, images)
+            .build();
     return HeldCluster.open(
         session, new ClusterRequest(members, "restored", 1, false, grows), data(database));
   }

@@ -12,26 +12,25 @@ import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.MemberFacts;
+import org.etcdbench.core.cluster.binary.VersionPrefix;
 import org.etcdbench.core.cluster.existing.ExistingClusters;
 import org.etcdbench.core.cluster.existing.ExistingSettings;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.observe.metrics.FactsFromMetrics;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.scenario.ClosedLoad;
-import org.etcdbench.core.scenario.Data;
-import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Load;
-import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,7 +56,9 @@ abstract class RunsOnExistingMembers {
             false,
             allowed,
             ExistingSettings.MODERATE_HASH_BYTES,
-            0),
+            0,
+            VersionPrefix.ANY,
+            null),
         Access.OPEN,
         facts,
         Time.SYSTEM);
@@ -68,17 +69,15 @@ abstract class RunsOnExistingMembers {
   }
 
   static Scenario puts(int members, int valueBytes, IterationLength length, Load load) {
-    return new Scenario(
-        members,
-        DriverKind.LEAN,
-        Operation.PUT,
-        null,
-        Target.ALL,
-        load,
-        new Data(8, valueBytes, 2_000, KeyOrder.SEQUENTIAL, 42),
-        new Iterations(0, new IterationLength.Requests(1)),
-        new Iterations(1, length),
-        Duration.ofSeconds(5));
+    return new ScenarioBuilder()
+        .members(members)
+        .target(Target.ALL)
+        .load(load)
+        .data(Scenarios.data(8, valueBytes, 2_000, KeyOrder.SEQUENTIAL, 42))
+        .warmup(new Iterations(0, new IterationLength.Requests(1, false)))
+        .measurement(new Iterations(1, length))
+        .timeout(Duration.ofSeconds(5))
+        .build();
   }
 
   static Benchmark.End run(Scenario scenario, ClusterProvider clusters, int runs) {
@@ -88,7 +87,9 @@ abstract class RunsOnExistingMembers {
   static Benchmark.End run(
       Scenario scenario, ClusterProvider clusters, int runs, RunListener listener) {
     return new Benchmark(
-            plan(scenario, runs), "20260101T000000Z-it", clusters, "0", Time.SYSTEM, listener)
+            plan(scenario, runs),
+            Plans.session("20260101T000000Z-it", clusters, "0", Time.SYSTEM, listener),
+            null)
         .run();
   }
 
@@ -97,16 +98,10 @@ abstract class RunsOnExistingMembers {
   }
 
   static Plan plan(Scenario scenario, int runs, Duration generatorWarmup) {
-    return new Plan(
-        new ProfileSource("it", "", List.of()),
-        List.of(scenario),
-        runs,
-        "",
-        List.of(),
-        0,
-        generatorWarmup,
-        Duration.ofSeconds(90),
-        ObserveSettings.DEFAULT);
+    return Plans.builder(runs, List.of(scenario))
+        .with(Plan::generatorWarmup, generatorWarmup)
+        .with(Plan::iterationLimit, Duration.ofSeconds(90))
+        .build();
   }
 
   static RunResult onlyRun(BenchResult result) {

@@ -54,7 +54,10 @@ class SafetyIT extends RunsOnExistingMembers {
       long revision = raw.revision();
 
       Benchmark.End end =
-          run(puts(3, 100, new IterationLength.Requests(1_000)), existing(cluster, Set.of()), 2);
+          run(
+              puts(3, 100, new IterationLength.Requests(1_000, false)),
+              existing(cluster, Set.of()),
+              2);
 
       assertThat(end.failed()).isEmpty();
       assertThat(end.result().scenarios().get(0).runs())
@@ -69,7 +72,7 @@ class SafetyIT extends RunsOnExistingMembers {
   void saysWhatTheClusterWasBeforeAndAfter() throws Exception {
     try (LocalClusters local = local("3.5");
         Cluster cluster = local.open(3, "theirs")) {
-      Scenario scenario = puts(3, 1_000, new IterationLength.Requests(2_000));
+      Scenario scenario = puts(3, 1_000, new IterationLength.Requests(2_000, false));
       Growth foreseen = Growth.of(plan(scenario, 1));
 
       RunResult run = onlyRun(run(scenario, existing(cluster, Set.of()), 1).result());

@@ -20,13 +20,15 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.driver.Driver;
-import org.etcdbench.core.driver.DriverSettings;
+import org.etcdbench.core.driver.DriverSamples;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.driver.Tokens;
 import org.etcdbench.core.driver.truth.ProgrammedServer;
 import org.etcdbench.core.driver.truth.Programs;
+import org.etcdbench.core.load.LimitSamples;
 import org.etcdbench.core.load.Limits;
 import org.etcdbench.core.load.LoadLoop;
+import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.load.Loops;
 import org.etcdbench.core.profile.MemberNames;
@@ -151,14 +153,17 @@ class SharedScheduleIT {
 
   private static LoopResult measure(Scenario scenario, Optional<Crew> crew) throws Exception {
     Team team = new Team(crew, scenario);
-    Limits limits = new Limits(scenario.timeout(), Duration.ofMinutes(1), Optional::empty);
+    Limits limits = LimitSamples.of(scenario.timeout(), Duration.ofMinutes(1), Optional::empty);
     try (ProgrammedServer server = ProgrammedServer.start(Programs.prompt());
         Driver driver =
             Drivers.open(
-                DriverKind.LEAN, new DriverSettings(scenario.timeout(), Access.OPEN, Tokens.NONE));
+                DriverKind.LEAN,
+                DriverSamples.settings(scenario.timeout(), Access.OPEN, Tokens.NONE));
         Connections connections =
             Connections.open(driver, Collections.nCopies(team.share().of(2), server.endpoint()))) {
-      Loops loops = new Loops(Time.SYSTEM, scenario, new Workload(scenario, "", team.share()), 1);
+      Loops loops =
+          new Loops(
+              Time.SYSTEM, scenario, new Workload(scenario, "", team.share()), 1, LoadWatch.NONE);
       loops.busy(connections.all(), 10, Duration.ofMillis(500), limits).run();
       Order order =
           new Order(

@@ -43,7 +43,9 @@ class SimultaneousRunsTest {
   }
 
   private Benchmark.End run(Plan plan, RunListener listener) {
-    return new Benchmark(plan, "test-id", clusters, "1.2.3", Time.SYSTEM, listener).run();
+    return new Benchmark(
+            plan, Plans.session("test-id", clusters, "1.2.3", Time.SYSTEM, listener), null)
+        .run();
   }
 
   @Test

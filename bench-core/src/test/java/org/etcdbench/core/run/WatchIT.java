@@ -13,6 +13,7 @@ import org.etcdbench.core.cluster.SlowLink;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
+import org.etcdbench.core.driver.DriverSamples;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.driver.WatchConnection;
 import org.etcdbench.core.driver.WatchListener;
@@ -24,7 +25,6 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.run.internal.guard.RunGuards;
-import org.etcdbench.core.run.internal.load.ScenarioDrivers;
 import org.etcdbench.core.run.internal.prefill.Prefill;
 import org.etcdbench.core.run.internal.scenario.MeasuredRun;
 import org.etcdbench.core.run.internal.scenario.ScenarioRuns;
@@ -71,7 +71,7 @@ class WatchIT {
   }
 
   private static Driver driver(Plan plan) {
-    return ScenarioDrivers.open(plan.scenarios().get(0), cluster, true, Time.SYSTEM);
+    return DriverSamples.open(plan.scenarios().get(0), cluster, true);
   }
 
   private static MeasuredRun run(Plan plan, Driver driver) throws Exception {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
-import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Scenario;
@@ -21,7 +20,7 @@ class WriteForecastTest {
   @Test
   void countsWhatIsKnown() {
     Scenario reads =
-        Scenarios.range(Consistency.LINEARIZABLE, new Data(8, 64, 40, KeyOrder.UNIFORM, 1));
+        Scenarios.range(Consistency.LINEARIZABLE, Scenarios.data(8, 64, 40, KeyOrder.UNIFORM, 1));
     Plan plan = Plans.of(4, puts(new IterationLength.Requests(100, true)), reads);
 
     assertThat(WriteForecast.of(plan))

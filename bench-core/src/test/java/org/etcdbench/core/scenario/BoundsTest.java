@@ -6,13 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class BoundsTest {
-  private static final IterationLength LENGTH = new IterationLength.Requests(1);
+  private static final IterationLength LENGTH = new IterationLength.Requests(1, false);
 
   @ParameterizedTest
   @MethodSource("refusals")
@@ -34,7 +35,9 @@ class BoundsTest {
         refusal("clients must be 1..100000, got: 100001", () -> new ClosedLoad(1, 100_001)),
         refusal("iterations must be 0..10000, got: -1", () -> new Iterations(-1, LENGTH)),
         refusal("iterations must be 0..10000, got: 10001", () -> new Iterations(10_001, LENGTH)),
-        refusal("requests must be 1..1000000000000, got: 0", () -> new IterationLength.Requests(0)),
+        refusal(
+            "requests must be 1..1000000000000, got: 0",
+            () -> new IterationLength.Requests(0, false)),
         refusal(
             "time must be >= 10ms, got: 9ms", () -> new IterationLength.Time(Duration.ofMillis(9))),
         refusal("key-size must be 1..32768, got: 0", () -> data(0, 1, 1)),
@@ -79,21 +82,21 @@ class BoundsTest {
   }
 
   private static Data data(int keySizeBytes, int valueSizeBytes, long keySpace) {
-    return new Data(keySizeBytes, valueSizeBytes, keySpace, KeyOrder.SEQUENTIAL, 1);
+    return Scenarios.data(keySizeBytes, valueSizeBytes, keySpace, KeyOrder.SEQUENTIAL, 1);
   }
 
   private static Scenario scenario(Operation operation, boolean serializable, Duration timeout) {
-    return new Scenario(
-        3,
-        DriverKind.JETCD,
-        operation,
-        serializable ? Consistency.SERIALIZABLE : null,
-        Target.ALL,
-        new ClosedLoad(1, 1),
-        Scenarios.DATA,
-        new Iterations(0, LENGTH),
-        new Iterations(1, LENGTH),
-        timeout);
+    return new ScenarioBuilder()
+        .members(3)
+        .driver(DriverKind.JETCD)
+        .operation(operation)
+        .consistency(serializable ? Consistency.SERIALIZABLE : null)
+        .target(Target.ALL)
+        .data(Scenarios.DATA)
+        .warmup(new Iterations(0, LENGTH))
+        .measurement(new Iterations(1, LENGTH))
+        .timeout(timeout)
+        .build();
   }
 
   @Test
@@ -101,7 +104,7 @@ class BoundsTest {
     assertThat(new ClosedLoad(1, 100_000).label()).isEqualTo("1/100000");
     assertThat(new Iterations(0, LENGTH).count()).isZero();
     assertThat(new Iterations(10_000, LENGTH).count()).isEqualTo(10_000);
-    assertThat(new IterationLength.Requests(1)).hasToString("1 requests");
+    assertThat(new IterationLength.Requests(1, false)).hasToString("1 requests");
     assertThat(new IterationLength.Time(Duration.ofMillis(10))).hasToString("10ms");
     assertThat(data(1, 0, 62).keySpace()).isEqualTo(62);
     assertThat(data(32_768, 1_500_000, Long.MAX_VALUE).keySpace()).isEqualTo(Long.MAX_VALUE);

@@ -3,6 +3,7 @@ package org.etcdbench.core.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import org.etcdbench.core.internal.Units;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,7 +19,7 @@ class ByteSizesTest {
     "-2048,-2.0 KiB"
   })
   void writesTheLargestUnitThatFits(long bytes, String text) {
-    assertThat(ByteSizes.format(bytes)).isEqualTo(text);
+    assertThat(Units.bytes(bytes)).isEqualTo(text);
   }
 
   @ParameterizedTest

@@ -18,7 +18,8 @@ class LoadTest {
   private static final Rate RATE = new Rate.Constant(1000);
 
   private static Phase phase(long atMs, long lengthMs, double fromPerSec, double toPerSec) {
-    return new Phase(Duration.ofMillis(atMs), Duration.ofMillis(lengthMs), fromPerSec, toPerSec);
+    return new Phase(
+        Duration.ofMillis(atMs), Duration.ofMillis(lengthMs), fromPerSec, toPerSec, null, null);
   }
 
   @ParameterizedTest

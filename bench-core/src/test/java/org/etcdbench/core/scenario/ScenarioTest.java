@@ -2,11 +2,11 @@ package org.etcdbench.core.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,7 +18,7 @@ class ScenarioTest {
     List<Scenario> all = new ArrayList<>();
     for (int bits = 0; bits < 1 << 7; bits++) {
       Data data =
-          new Data(
+          Scenarios.data(
               bit(bits, 0) ? 1 : 16, bit(bits, 1) ? 1 : 64, bit(bits, 2) ? 6 : 46, KEY_ORDER, 1);
       ClosedLoad load = new ClosedLoad(bit(bits, 3) ? 1 : 11, bit(bits, 4) ? 1 : 11);
       Target target = Target.of(bit(bits, 5) ? "all" : "m1-c1");
@@ -38,17 +38,17 @@ class ScenarioTest {
 
   private static Scenario scenario(
       int members, Consistency consistency, Target target, ClosedLoad load, Data data) {
-    return new Scenario(
-        members,
-        DriverKind.JETCD,
-        consistency == null ? Operation.PUT : Operation.RANGE,
-        consistency,
-        target,
-        load,
-        data,
-        new Iterations(0, new IterationLength.Requests(1)),
-        new Iterations(1, new IterationLength.Requests(1)),
-        Duration.ofSeconds(1));
+    return new ScenarioBuilder()
+        .members(members)
+        .driver(DriverKind.JETCD)
+        .operation(consistency == null ? Operation.PUT : Operation.RANGE)
+        .consistency(consistency)
+        .target(target)
+        .load(load)
+        .data(data)
+        .warmup(new Iterations(0, new IterationLength.Requests(1, false)))
+        .measurement(new Iterations(1, new IterationLength.Requests(1, false)))
+        .build();
   }
 
   @Test
@@ -81,7 +81,7 @@ class ScenarioTest {
             Consistency.LINEARIZABLE,
             Target.of("m2"),
             new ClosedLoad(6, 7),
-            new Data(8, 9, 10, KEY_ORDER, 11));
+            Scenarios.data(8, 9, 10, KEY_ORDER, 11));
 
     assertThat(ScenarioKey.values())
         .extracting(key -> key.label() + "=" + key.of(range).orElse(""))
@@ -126,28 +126,23 @@ class ScenarioTest {
 
   @Test
   void copiesAndPartsKeepTheVariant() {
-    Iterations once = new Iterations(1, new IterationLength.Requests(1));
+    Iterations once = new Iterations(1, new IterationLength.Requests(1, false));
     Scenario test =
-        new Scenario(
-            3,
-            DriverKind.LEAN,
-            Operation.PUT,
-            null,
-            Target.ALL,
-            new ClosedLoad(1, 1),
-            new Data(8, 8, 10, KEY_ORDER, 1),
-            once,
-            once,
-            Duration.ofSeconds(1),
-            null,
-            null,
-            null,
-            null,
-            Watching.by(2),
-            null,
-            "16 puts");
+        new ScenarioBuilder()
+            .members(3)
+            .target(Target.ALL)
+            .data(Scenarios.data(8, 8, 10, KEY_ORDER, 1))
+            .warmup(once)
+            .measurement(once)
+            .watching(Watching.by(2))
+            .variant("16 puts")
+            .build();
 
-    assertThat(List.of(test.with(test.load(), once, once), test.on(null), test.shrunkTo(1 << 20)))
+    assertThat(
+            List.of(
+                test.with(test.load(), once, once),
+                ScenarioBuilder.copyOf(test).database(null).build(),
+                test.shrunkTo(1 << 20)))
         .containsOnly(test);
     assertThat(test.parts()).extracting(Scenario::variant).containsOnly("16 puts");
   }

@@ -1,19 +1,24 @@
 package org.etcdbench.core.scenario;
 
-import java.time.Duration;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** Valid scenarios that tests vary in one thing at a time. */
 public final class Scenarios {
 
   /** Eight bytes of key, 64 of value, a thousand keys in random order. */
-  public static final Data DATA = new Data(8, 64, 1000, KeyOrder.UNIFORM, 42);
+  public static final Data DATA = data(8, 64, 1000, KeyOrder.UNIFORM, 42);
 
   private Scenarios() {}
 
+  /** Returns new keys with values of one size. */
+  public static Data data(int keyBytes, int valueBytes, long keySpace, KeyOrder order, long seed) {
+    return new Data(keyBytes, valueBytes, keySpace, order, seed, null, null, null, null);
+  }
+
   /** Puts to the leader, 100 requests without warm-up, over as many connections as clients. */
   public static Scenario put(int members, int clients) {
-    return put(members, clients, new IterationLength.Requests(100));
+    return put(members, clients, new IterationLength.Requests(100, false));
   }
 
   /** Puts to the leader, one iteration of this length without warm-up. */
@@ -24,32 +29,29 @@ public final class Scenarios {
   /** Puts: warm-up and measured iterations of one length, with a deadline of a second. */
   public static Scenario put(
       int members, Target target, Load load, int warmup, int measured, IterationLength length) {
-    return new Scenario(
-        members,
-        DriverKind.LOOPBACK,
-        Operation.PUT,
-        null,
-        target,
-        load,
-        DATA,
-        new Iterations(warmup, length),
-        new Iterations(measured, length),
-        Duration.ofSeconds(1));
+    return new ScenarioBuilder()
+        .members(members)
+        .driver(DriverKind.LOOPBACK)
+        .target(target)
+        .load(load)
+        .data(DATA)
+        .warmup(new Iterations(warmup, length))
+        .measurement(new Iterations(measured, length))
+        .build();
   }
 
   /** Returns a range test that targets all three members. */
   public static Scenario range(Consistency consistency, Data data) {
-    return new Scenario(
-        3,
-        DriverKind.LOOPBACK,
-        Operation.RANGE,
-        consistency,
-        Target.ALL,
-        new ClosedLoad(1, 1),
-        data,
-        new Iterations(0, new IterationLength.Requests(1)),
-        new Iterations(1, new IterationLength.Requests(100)),
-        Duration.ofSeconds(1));
+    return new ScenarioBuilder()
+        .members(3)
+        .driver(DriverKind.LOOPBACK)
+        .operation(Operation.RANGE)
+        .consistency(consistency)
+        .target(Target.ALL)
+        .data(data)
+        .warmup(new Iterations(0, new IterationLength.Requests(1, false)))
+        .measurement(new Iterations(1, new IterationLength.Requests(100, false)))
+        .build();
   }
 
   /** A test of custom code. */
@@ -60,23 +62,12 @@ public final class Scenarios {
   /** A test of custom code with parameters, as in {@code keys=10, mode=fast}. */
   public static Scenario custom(@Nullable String parameters) {
     Scenario like = put(3, 1);
-    return new Scenario(
-        like.members(),
-        DriverKind.OTHER,
-        Operation.CALL,
-        null,
-        Target.ALL,
-        like.load(),
-        like.data(),
-        like.warmup(),
-        like.measurement(),
-        like.timeout(),
-        null,
-        null,
-        "mine",
-        null,
-        null,
-        like.database(),
-        parameters);
+    return ScenarioBuilder.copyOf(like)
+        .driver(DriverKind.OTHER)
+        .operation(Operation.CALL)
+        .target(Target.ALL)
+        .keys("mine")
+        .variant(parameters)
+        .build();
   }
 }

@@ -46,7 +46,8 @@ final class Loads {
   private Loads() {}
 
   static Phase phase(long atMs, long lengthMs, double fromPerSec, double toPerSec) {
-    return new Phase(Duration.ofMillis(atMs), Duration.ofMillis(lengthMs), fromPerSec, toPerSec);
+    return new Phase(
+        Duration.ofMillis(atMs), Duration.ofMillis(lengthMs), fromPerSec, toPerSec, null, null);
   }
 
   static Schedule schedule(Rate rate, Arrival arrival, long seed) {

@@ -18,7 +18,7 @@ class ClusterEdgesTest {
 
   @Test
   void comparesMembersDataBeforeAndAfterARunThatIsAlone() throws Exception {
-    ClusterEdges edges = new ClusterEdges(cluster, time);
+    ClusterEdges edges = new ClusterEdges(cluster, time, null, false);
 
     edges.before(findings);
     edges.after(List.of(), findings);

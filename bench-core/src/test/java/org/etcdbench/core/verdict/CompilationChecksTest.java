@@ -2,12 +2,9 @@ package org.etcdbench.core.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.HdrHistogram.Histogram;
-import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.GeneratorResult;
 import org.etcdbench.core.result.IterationResult;
@@ -15,6 +12,7 @@ import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.scenario.Outcome;
@@ -73,27 +71,30 @@ class CompilationChecksTest {
     times.recordValueWithCount(ns, 1000);
     Latency latency = Latency.of(times, 1000 * ns, ns, ns);
     IterationResult window =
-        new IterationResult(
-            IterationResult.Kind.MEASUREMENT,
-            1,
-            Instant.EPOCH,
-            S,
-            List.of(new OutcomeResult(Outcome.OK, latency, latency, null)),
-            Map.of(),
-            0,
-            new GeneratorResult(
-                S, S / 5 + compilationNs, 20, 1000, null, null, null, compilationNs));
-    return new RunResult(
-        number,
-        number,
-        Instant.EPOCH,
-        "",
-        List.of(),
-        ClusterSnapshot.NONE,
-        ClusterSnapshot.NONE,
-        List.of(window),
-        new Observations(
-            List.of(), List.of(), null, new MachineUse(2, busyPct, 0), null, List.of()),
-        List.of());
+        ResultParts.iteration(S, List.of(new OutcomeResult(Outcome.OK, latency, latency, null)))
+            .with(
+                IterationResult::generator,
+                new GeneratorResult(
+                    S,
+                    S / 5 + compilationNs,
+                    20,
+                    1000,
+                    null,
+                    null,
+                    null,
+                    compilationNs,
+                    null,
+                    null))
+            .build();
+    return ResultParts.run(List.of(window))
+        .with(RunResult::run, number)
+        .with(RunResult::position, number)
+        .with(
+            RunResult::observed,
+            ResultParts.observations(List.of())
+                .with(Observations::machine, new MachineUse(2, busyPct, 0, null))
+                .with(Observations::membersHere, List.of())
+                .build())
+        .build();
   }
 }

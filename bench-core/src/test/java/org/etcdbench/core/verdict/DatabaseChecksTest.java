@@ -7,6 +7,7 @@ import org.etcdbench.core.cluster.binary.EtcdBinaries;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.ResultParts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,8 +16,13 @@ class DatabaseChecksTest {
   private static ClusterSnapshot cluster(String version) {
     return ClusterSnapshot.of(
         List.of(
-            new MemberStatus(
-                "m1", "http://m1", "1", version, true, false, 1, 1, 1, 1, 1, List.of())));
+            ResultParts.member("m1", "http://m1", "1")
+                .with(MemberStatus::version, version)
+                .with(MemberStatus::leader, true)
+                .with(MemberStatus::raftTerm, 1)
+                .with(MemberStatus::raftIndex, 1)
+                .with(MemberStatus::raftAppliedIndex, 1)
+                .build()));
   }
 
   @ParameterizedTest
@@ -35,7 +41,7 @@ class DatabaseChecksTest {
   void knowsTheReleasesWithACompactionFault(
       String version, boolean delaysRequests, boolean omitsPauses) {
     List<Finding.Code> codes =
-        DatabaseChecks.compaction(cluster(version)).stream().map(Finding::code).toList();
+        DatabaseChecks.compaction(cluster(version), false).stream().map(Finding::code).toList();
 
     assertThat(codes.contains(Finding.Code.COMPACTION_BUG)).isEqualTo(delaysRequests);
     assertThat(codes.contains(Finding.Code.COMPACTION_PAUSES_INCOMPLETE)).isEqualTo(omitsPauses);

@@ -3,20 +3,18 @@ package org.etcdbench.core.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.LongStream;
 import org.HdrHistogram.Histogram;
-import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.GeneratorPauses;
-import org.etcdbench.core.result.GeneratorResult;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
@@ -32,6 +30,7 @@ import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -105,29 +104,23 @@ class DelayEffectTest {
 
   private static ScenarioResult simulate(boolean open, long latencyMs, Pauses pauses) {
     OutcomeResult ok = requests(open, latencyMs, pauses);
-    ScheduleResult schedule = open ? new ScheduleResult(ok.count(), ok.count(), 0, 0, 0, 0) : null;
+    ScheduleResult schedule =
+        open ? ResultParts.schedule(ok.count(), ok.count(), 0, 0, 0, 0) : null;
     IterationResult iteration =
-        new IterationResult(
-            IterationResult.Kind.MEASUREMENT,
-            1,
-            Instant.EPOCH,
-            WINDOW_NS,
-            List.of(ok),
-            Map.of(),
-            0,
-            new GeneratorResult(WINDOW_NS, 0, 0, ok.count(), null, schedule));
+        ResultParts.iteration(WINDOW_NS, List.of(ok))
+            .with(
+                IterationResult::generator,
+                ResultParts.generator(WINDOW_NS, 0, 0, ok.count(), null, schedule))
+            .build();
     RunResult run =
-        new RunResult(
-            1,
-            1,
-            Instant.EPOCH,
-            "",
-            List.of(),
-            ClusterSnapshot.NONE,
-            ClusterSnapshot.NONE,
-            List.of(iteration),
-            new Observations(List.of(), List.of(), pauses.sampled(), null, null, List.of()),
-            List.of());
+        ResultParts.run(List.of(iteration))
+            .with(
+                RunResult::observed,
+                ResultParts.observations(List.of())
+                    .with(Observations::pauses, pauses.sampled())
+                    .with(Observations::membersHere, List.of())
+                    .build())
+            .build();
     Scenario put = ResultSamples.put(3);
     Load load =
         open
@@ -135,17 +128,7 @@ class DelayEffectTest {
             : new ClosedLoad(1, CLIENTS);
     Iterations timed = new Iterations(1, new IterationLength.Time(Duration.ofNanos(WINDOW_NS)));
     Scenario test =
-        new Scenario(
-            3,
-            put.driver(),
-            put.operation(),
-            null,
-            put.target(),
-            load,
-            put.data(),
-            timed,
-            timed,
-            put.timeout());
+        ScenarioBuilder.copyOf(put).members(3).load(load).warmup(timed).measurement(timed).build();
     return new Judge(0, false).judge(test, List.of(run));
   }
 

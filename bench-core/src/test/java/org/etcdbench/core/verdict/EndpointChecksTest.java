@@ -6,6 +6,7 @@ import java.util.List;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.scenario.Target;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,19 +15,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EndpointChecksTest {
 
   private static MemberStatus member(String name, String scheme, String version) {
-    return new MemberStatus(
-        name,
-        scheme + "://" + name + ":2379",
-        name,
-        version,
-        name.equals("m1"),
-        false,
-        2,
-        9,
-        9,
-        1,
-        1,
-        List.of());
+    return ResultParts.member(name, scheme + "://" + name + ":2379", name)
+        .with(MemberStatus::version, version)
+        .with(MemberStatus::leader, name.equals("m1"))
+        .build();
   }
 
   @ParameterizedTest
@@ -37,7 +29,7 @@ class EndpointChecksTest {
   void reportsASharedPortOnlyOverTlsAndForVersionsWithTheFlag(
       String scheme, String version, boolean reported) {
     assertThat(
-            EndpointChecks.sharedTlsPort(List.of(member("m1", scheme, version)), url -> true)
+            EndpointChecks.sharedTlsPort(List.of(member("m1", scheme, version)), url -> true, false)
                 .isPresent())
         .isEqualTo(reported);
   }
@@ -47,8 +39,8 @@ class EndpointChecksTest {
     List<MemberStatus> members =
         List.of(member("m1", "https", "3.5.16"), member("m2", "https", "3.5.16"));
 
-    assertThat(EndpointChecks.sharedTlsPort(members, url -> false)).isEmpty();
-    assertThat(EndpointChecks.sharedTlsPort(members, url -> url.getHost().equals("m2")))
+    assertThat(EndpointChecks.sharedTlsPort(members, url -> false, false)).isEmpty();
+    assertThat(EndpointChecks.sharedTlsPort(members, url -> url.getHost().equals("m2"), false))
         .contains(
             new Finding(
                 Finding.Code.SHARED_TLS_PORT,

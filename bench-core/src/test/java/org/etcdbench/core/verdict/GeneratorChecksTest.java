@@ -3,11 +3,8 @@ package org.etcdbench.core.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.HdrHistogram.Histogram;
-import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.GeneratorResult;
@@ -17,6 +14,7 @@ import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
@@ -33,6 +31,7 @@ import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +45,8 @@ class GeneratorChecksTest {
   /** 10 000 requests of 2 ms in 10 s. */
   private static final InFlight TWO = new InFlight(5000, 2.0, 0.005, 0);
 
-  private static final ScheduleResult IN_TIME = new ScheduleResult(REQUESTS, REQUESTS, 2, 2, 0, 3);
+  private static final ScheduleResult IN_TIME =
+      ResultParts.schedule(REQUESTS, REQUESTS, 2, 2, 0, 3);
 
   private long windowNs = WINDOW_NS;
   private double busiestPct = 20;
@@ -72,36 +72,29 @@ class GeneratorChecksTest {
     Scenario put = Scenarios.put(3, 1);
     IterationLength length = new IterationLength.Time(Duration.ofNanos(WINDOW_NS));
     Scenario scenario =
-        new Scenario(
-            3,
-            driver,
-            put.operation(),
-            null,
-            put.target(),
-            load,
-            put.data(),
-            new Iterations(0, length),
-            new Iterations(1, length),
-            Duration.ofSeconds(1));
+        new ScenarioBuilder()
+            .members(3)
+            .driver(driver)
+            .operation(put.operation())
+            .target(put.target())
+            .load(load)
+            .data(put.data())
+            .warmup(new Iterations(0, length))
+            .measurement(new Iterations(1, length))
+            .build();
     RunResult run =
-        new RunResult(
-            1,
-            1,
-            Instant.EPOCH,
-            "",
-            List.of(),
-            ClusterSnapshot.NONE,
-            ClusterSnapshot.NONE,
-            iterations,
-            new Observations(
-                List.of(),
-                List.of(),
-                null,
-                new MachineUse(2, machineBusyPct, 0),
-                null,
-                membersHere),
-            List.of(new Finding(Code.SHARED_HOST, "m1 and m2 run on one machine")));
-    return new ScenarioResult(scenario, List.of(run), new Verdict(List.of()));
+        ResultParts.run(iterations)
+            .with(
+                RunResult::observed,
+                ResultParts.observations(List.of())
+                    .with(Observations::machine, new MachineUse(2, machineBusyPct, 0, null))
+                    .with(Observations::membersHere, membersHere)
+                    .build())
+            .with(
+                RunResult::findings,
+                List.of(new Finding(Code.SHARED_HOST, "m1 and m2 run on one machine")))
+            .build();
+    return ResultParts.row(scenario, List.of(run), new Verdict(List.of()));
   }
 
   private IterationResult iteration(int index, @Nullable ScheduleResult of) {
@@ -112,16 +105,11 @@ class GeneratorChecksTest {
             latency(serviceNs),
             latency(startDelayNs));
     GeneratorResult generator =
-        new GeneratorResult(windowNs, windowNs / 4, busiestPct, REQUESTS, inFlight, of);
-    return new IterationResult(
-        IterationResult.Kind.MEASUREMENT,
-        index,
-        Instant.EPOCH,
-        windowNs,
-        List.of(ok),
-        Map.of(),
-        0,
-        generator);
+        ResultParts.generator(windowNs, windowNs / 4, busiestPct, REQUESTS, inFlight, of);
+    return ResultParts.iteration(windowNs, List.of(ok))
+        .with(IterationResult::index, index)
+        .with(IterationResult::generator, generator)
+        .build();
   }
 
   private Latency latency(long ns) {
@@ -139,15 +127,9 @@ class GeneratorChecksTest {
   @Test
   void findsNothingWhereNothingWasRecorded() {
     IterationResult old =
-        new IterationResult(
-            IterationResult.Kind.MEASUREMENT,
-            1,
-            Instant.EPOCH,
-            WINDOW_NS,
-            List.of(new OutcomeResult(Outcome.OK, latency(5), latency(5), null)),
-            Map.of(),
-            0,
-            null);
+        ResultParts.iteration(
+                WINDOW_NS, List.of(new OutcomeResult(Outcome.OK, latency(5), latency(5), null)))
+            .build();
 
     assertThat(GeneratorChecks.of(row(new ClosedLoad(1, 1), List.of(old)))).isEmpty();
   }
@@ -224,7 +206,7 @@ class GeneratorChecksTest {
   @Test
   void doesNotBlameTheGeneratorForAWaitForSlots() {
     startDelayNs = 50_000_000;
-    schedule = new ScheduleResult(REQUESTS, REQUESTS, 2, 2, 400, 50);
+    schedule = ResultParts.schedule(REQUESTS, REQUESTS, 2, 2, 400, 50);
 
     assertThat(findings(1))
         .containsExactly(
@@ -235,7 +217,7 @@ class GeneratorChecksTest {
 
   @Test
   void callsAClusterOverloadedThatDoesNotTakeWhatIsDue() {
-    schedule = new ScheduleResult(REQUESTS, 9000, 100, 100, 5000, 1000);
+    schedule = ResultParts.schedule(REQUESTS, 9000, 100, 100, 5000, 1000);
 
     assertThat(findings(1))
         .extracting(Finding::code)
@@ -247,7 +229,7 @@ class GeneratorChecksTest {
 
   @Test
   void callsItselfLimitedWhenItDidNotSendWithSlotsToSpare() {
-    schedule = new ScheduleResult(REQUESTS, 8000, 100, 100, 0, 2000);
+    schedule = ResultParts.schedule(REQUESTS, 8000, 100, 100, 0, 2000);
 
     assertThat(findings(1))
         .containsExactly(
@@ -263,7 +245,7 @@ class GeneratorChecksTest {
     requests = count;
     startDelayNs = 1_500_000;
     inFlight = null;
-    schedule = new ScheduleResult(count, count, 0, 0, 0, 0);
+    schedule = ResultParts.schedule(count, count, 0, 0, 0, 0);
 
     assertThat(findings(1).get(0).message()).contains("start delay " + percentile + " is 1.500 ms");
   }
@@ -273,7 +255,7 @@ class GeneratorChecksTest {
     requests = 99;
     startDelayNs = 1_500_000;
     inFlight = null;
-    schedule = new ScheduleResult(99, 99, 0, 0, 0, 0);
+    schedule = ResultParts.schedule(99, 99, 0, 0, 0, 0);
 
     assertThat(findings(1)).isEmpty();
   }
@@ -282,7 +264,7 @@ class GeneratorChecksTest {
   void callsAClusterOverloadedThatFallsBehindWithinItsSlots() {
     // 1000 in flight on average and 2000 at the end: the backlog grows steadily
     inFlight = new InFlight(2000, 1000, 5, 0);
-    schedule = new ScheduleResult(REQUESTS, REQUESTS, 2000, 2000, 0, 0);
+    schedule = ResultParts.schedule(REQUESTS, REQUESTS, 2000, 2000, 0, 0);
 
     assertThat(findings(1))
         .contains(
@@ -294,7 +276,7 @@ class GeneratorChecksTest {
   @Test
   void manyRequestsInFlightAreNotAnOverload() {
     inFlight = new InFlight(2000, 1000, 5, 0);
-    schedule = new ScheduleResult(REQUESTS, REQUESTS, 1100, 1100, 0, 0);
+    schedule = ResultParts.schedule(REQUESTS, REQUESTS, 1100, 1100, 0, 0);
 
     assertThat(findings(1)).extracting(Finding::code).doesNotContain(Code.OVERLOADED);
   }
@@ -325,7 +307,7 @@ class GeneratorChecksTest {
     requests = 500;
     serviceNs = latencyMs * 1_000_000;
     inFlight = null;
-    schedule = new ScheduleResult(500, 500, late, late, 0, 1);
+    schedule = ResultParts.schedule(500, 500, late, late, 0, 1);
 
     assertThat(findings(1))
         .extracting(Finding::code)
@@ -334,7 +316,7 @@ class GeneratorChecksTest {
 
   @Test
   void aPauseOfTheGeneratorAtTheEndIsNotAnOverload() {
-    schedule = new ScheduleResult(REQUESTS, 9500, 502, 502, 0, 500);
+    schedule = ResultParts.schedule(REQUESTS, 9500, 502, 502, 0, 500);
 
     assertThat(findings(1)).isEmpty();
   }
@@ -342,7 +324,7 @@ class GeneratorChecksTest {
   @Test
   void findsAnOverloadWhoseBacklogIsLessThanTwiceItsMean() {
     inFlight = new InFlight(363, 186, 6.4, 0);
-    schedule = new ScheduleResult(1200, 1198, 338, 338, 0, 34);
+    schedule = ResultParts.schedule(1200, 1198, 338, 338, 0, 34);
 
     assertThat(findings(1)).extracting(Finding::code).contains(Code.OVERLOADED);
   }
@@ -367,7 +349,7 @@ class GeneratorChecksTest {
   void findsAnOverloadOfAnEighthInAShortWindow() {
     windowNs = 2_000_000_000L;
     inFlight = new InFlight(361, 79, 2.2, 0);
-    schedule = new ScheduleResult(1200, 1200, 144, 144, 0, 20);
+    schedule = ResultParts.schedule(1200, 1200, 144, 144, 0, 20);
 
     assertThat(findings(1)).extracting(Finding::code).contains(Code.OVERLOADED);
   }
@@ -390,7 +372,7 @@ class GeneratorChecksTest {
   @ParameterizedTest
   @CsvSource({"10000, OVERLOADED", "9700, GENERATOR_LIMITED"})
   void aLoadThatFellBehindIsBlamedOnWhoeverHoldsTheBacklog(long sent, Code expected) {
-    schedule = new ScheduleResult(REQUESTS, sent, 302, 302, 0, 300, 300L, true);
+    schedule = new ScheduleResult(REQUESTS, sent, 302, 302, 0, 300, 300L, true, null);
 
     assertThat(findings(1)).extracting(Finding::code).containsExactly(expected);
   }

@@ -2,17 +2,16 @@ package org.etcdbench.core.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
-import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.Outcome;
@@ -45,19 +44,12 @@ class JudgeTest {
       outcomes.add(outcome(Outcome.TIMEOUT, errors));
     }
     IterationResult iteration =
-        new IterationResult(
-            IterationResult.Kind.MEASUREMENT, 1, Instant.EPOCH, windowNs, outcomes, texts, 0, null);
-    return new RunResult(
-        number,
-        number,
-        Instant.EPOCH,
-        "",
-        List.of(),
-        ClusterSnapshot.NONE,
-        ClusterSnapshot.NONE,
-        List.of(iteration),
-        null,
-        List.of(findings));
+        ResultParts.iteration(windowNs, outcomes).with(IterationResult::errorTexts, texts).build();
+    return ResultParts.run(List.of(iteration))
+        .with(RunResult::run, number)
+        .with(RunResult::position, number)
+        .with(RunResult::findings, List.of(findings))
+        .build();
   }
 
   private static OutcomeResult outcome(Outcome outcome, int count) {
@@ -141,18 +133,7 @@ class JudgeTest {
 
   @Test
   void hasNothingToSayOfThroughputWhenNothingWasMeasured() {
-    RunResult nothing =
-        new RunResult(
-            1,
-            1,
-            Instant.EPOCH,
-            "",
-            List.of(),
-            ClusterSnapshot.NONE,
-            ClusterSnapshot.NONE,
-            List.of(),
-            null,
-            List.of());
+    RunResult nothing = ResultParts.run(List.of()).build();
 
     assertThat(judge(0, nothing).findings()).isEmpty();
   }

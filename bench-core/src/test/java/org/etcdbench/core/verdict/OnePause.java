@@ -1,24 +1,21 @@
 package org.etcdbench.core.verdict;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.LongSummaryStatistics;
-import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.function.LongUnaryOperator;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 import org.HdrHistogram.Histogram;
-import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.GeneratorPauses;
-import org.etcdbench.core.result.GeneratorResult;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
@@ -71,7 +68,7 @@ public record OnePause(Cause cause, long lengthMs) {
     return judged(
         new OpenLoad(1, new Rate.Constant(500), Arrival.CONSTANT, slots),
         requests,
-        new ScheduleResult(requests.size(), requests.size(), 0, 0, waited, 0));
+        ResultParts.schedule(requests.size(), requests.size(), 0, 0, waited, 0));
   }
 
   /** 100 clients, whose requests take 10 ms each. */
@@ -101,27 +98,21 @@ public record OnePause(Cause cause, long lengthMs) {
             latency(requests, Times::serviceNs),
             latency(requests, one -> one.responseNs() - one.serviceNs()));
     IterationResult window =
-        new IterationResult(
-            IterationResult.Kind.MEASUREMENT,
-            1,
-            Instant.EPOCH,
-            WINDOW_NS,
-            List.of(ok),
-            Map.of(),
-            0,
-            new GeneratorResult(WINDOW_NS, 0, 0, ok.count(), null, schedule));
+        ResultParts.iteration(WINDOW_NS, List.of(ok))
+            .with(
+                IterationResult::generator,
+                ResultParts.generator(WINDOW_NS, 0, 0, ok.count(), null, schedule))
+            .build();
     RunResult run =
-        new RunResult(
-            1,
-            1,
-            Instant.EPOCH,
-            "",
-            List.of(),
-            ClusterSnapshot.NONE,
-            ClusterSnapshot.NONE,
-            List.of(window),
-            new Observations(List.of(), List.of(), sampled(), null, null, List.of("m1")),
-            List.of(ResultSamples.SHARED_HOST));
+        ResultParts.run(List.of(window))
+            .with(
+                RunResult::observed,
+                ResultParts.observations(List.of())
+                    .with(Observations::pauses, sampled())
+                    .with(Observations::membersHere, List.of("m1"))
+                    .build())
+            .with(RunResult::findings, List.of(ResultSamples.SHARED_HOST))
+            .build();
     Iterations timed = new Iterations(1, new IterationLength.Time(Duration.ofNanos(WINDOW_NS)));
     return new Judge(0, false).judge(ResultSamples.put(3).with(load, timed, timed), List.of(run));
   }

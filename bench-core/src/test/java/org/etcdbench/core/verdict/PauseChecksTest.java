@@ -11,10 +11,12 @@ import org.etcdbench.core.result.GeneratorPauses.Collector;
 import org.etcdbench.core.result.GeneratorPauses.Hiccups;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Scenario;
 import org.junit.jupiter.api.Test;
 
@@ -50,25 +52,17 @@ class PauseChecksTest {
     for (GeneratorPauses pauses : ofRuns) {
       RunResult run = samples.run(put, runs.size() + 1, MEAN_MS, 0, ResultSamples.SHARED_HOST);
       runs.add(
-          new RunResult(
-              run.run(),
-              run.position(),
-              run.startedAt(),
-              run.keyPrefix(),
-              run.pinned(),
-              run.before(),
-              run.after(),
-              run.iterations(),
-              new Observations(
-                  List.of(),
-                  List.of(),
-                  pauses,
-                  new MachineUse(2, busyPct, 0),
-                  null,
-                  List.of(membersHere)),
-              run.findings()));
+          RecordBuilder.copyOf(run)
+              .with(
+                  RunResult::observed,
+                  ResultParts.observations(List.of())
+                      .with(Observations::pauses, pauses)
+                      .with(Observations::machine, new MachineUse(2, busyPct, 0, null))
+                      .with(Observations::membersHere, List.of(membersHere))
+                      .build())
+              .build());
     }
-    return PauseChecks.of(new ScenarioResult(put, runs, new Verdict(List.of()))).stream().toList();
+    return PauseChecks.of(ResultParts.row(put, runs, new Verdict(List.of()))).stream().toList();
   }
 
   @Test
@@ -134,7 +128,7 @@ class PauseChecksTest {
   @Test
   void reportsNothingWithoutObservations() {
     ScenarioResult row =
-        new ScenarioResult(
+        ResultParts.row(
             put, List.of(new ResultSamples().run(put, 1, MEAN_MS, 0)), new Verdict(List.of()));
 
     assertThat(PauseChecks.of(row)).isEmpty();

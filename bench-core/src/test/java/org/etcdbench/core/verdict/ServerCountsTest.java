@@ -11,6 +11,7 @@ import org.etcdbench.core.run.MembersRead;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.junit.jupiter.api.Test;
 
 class ServerCountsTest {
@@ -65,18 +66,7 @@ class ServerCountsTest {
 
   @Test
   void doesNotCompareWhatWasNeverSent() {
-    Scenario loopback =
-        new Scenario(
-            PUT.members(),
-            DriverKind.LOOPBACK,
-            PUT.operation(),
-            null,
-            PUT.target(),
-            PUT.load(),
-            PUT.data(),
-            PUT.warmup(),
-            PUT.measurement(),
-            PUT.timeout());
+    Scenario loopback = ScenarioBuilder.copyOf(PUT).driver(DriverKind.LOOPBACK).build();
 
     assertThat(ServerCounts.of(loopback, 100, List.of(member("m1", false)))).isNull();
   }

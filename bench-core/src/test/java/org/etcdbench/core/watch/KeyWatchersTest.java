@@ -65,7 +65,9 @@ class KeyWatchersTest {
             .get(0);
     Driver driver = new FakeDriver(FakeDriver.loopOf(time), (request, completion) -> {});
     workload = new Workload(test, "");
-    watchers = new Watchers(time, driver, test.watched().orElseThrow(), workload);
+    watchers =
+        new Watchers(
+            time, driver, test.watched().orElseThrow(), workload, List.of(workload.keys()));
     watchers.watchKeysOver(List.of(new Carrier(driver.connect(MEMBER))), Events.NONE);
     watchers.tell((row, dueNs, sentNs, receivedNs) -> rows.add(watchers.rowWatchers().get(row)));
   }

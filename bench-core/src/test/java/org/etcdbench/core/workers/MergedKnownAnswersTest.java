@@ -47,7 +47,7 @@ class MergedKnownAnswersTest {
 
   @Test
   void workersWhoseClientsCompleteTogetherCauseNoBias() {
-    for (IterationLength length : List.of(millis(1000), new IterationLength.Requests(160))) {
+    for (IterationLength length : List.of(millis(1000), new IterationLength.Requests(160, false))) {
       within(0.5, closed(length, groupCommit(188, 1), groupCommit(188, 2)))
           .perSec(60 / 0.188)
           .latencyMs(188)

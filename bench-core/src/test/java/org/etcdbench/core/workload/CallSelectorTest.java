@@ -19,12 +19,14 @@ import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.junit.jupiter.api.Test;
 
 class CallSelectorTest {
   private static final int REQUESTS = 10_000;
   private static final Mix MIX =
-      new Mix(List.of(call("a", 70, null), call("b", 29.5, null), call("c", 0.5, null)), null);
+      new Mix(
+          List.of(call("a", 70, null), call("b", 29.5, null), call("c", 0.5, null)), null, null);
 
   private static Call call(String keys, double weight, String phase) {
     return new Call(Operation.PUT, null, null, Scenarios.DATA, keys, weight, phase);
@@ -32,22 +34,12 @@ class CallSelectorTest {
 
   private static Scenario of(Mix mix, Load load, Duration length) {
     Scenario put = Scenarios.put(3, 1);
-    return new Scenario(
-        put.members(),
-        put.driver(),
-        Operation.MIX,
-        null,
-        put.target(),
-        load,
-        put.data(),
-        put.warmup(),
-        new Iterations(1, new IterationLength.Time(length)),
-        put.timeout(),
-        null,
-        mix,
-        null,
-        null,
-        null);
+    return ScenarioBuilder.copyOf(put)
+        .operation(Operation.MIX)
+        .load(load)
+        .measurement(new Iterations(1, new IterationLength.Time(length)))
+        .mix(mix)
+        .build();
   }
 
   private static double[] shares(Scenario scenario, Mix mix, int phase) {
@@ -79,7 +71,7 @@ class CallSelectorTest {
   @Test
   void aPhaseHasSharesOfItsOwn() {
     Duration second = Duration.ofSeconds(1);
-    Mix mix = new Mix(List.of(call("a", 10, null), call("b", 10, "storm")), null);
+    Mix mix = new Mix(List.of(call("a", 10, null), call("b", 10, "storm")), null, null);
     Rate phases =
         new Rate.Phases(
             List.of(

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import java.nio.charset.StandardCharsets;
-import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.KeyOrder;
+import org.etcdbench.core.scenario.Scenarios;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -14,7 +14,7 @@ class DistinctKeysTest {
   @ParameterizedTest
   @CsvSource({"1, 4, 4", "2, 4, 12", "3, 4, 24", "4, 4, 24"})
   void everyOrderedSelectionIsEquallyLikely(int count, int keySpace, int selections) {
-    Keys keys = new Keys("", new Data(1, 0, keySpace, KeyOrder.UNIFORM, 7));
+    Keys keys = new Keys("", Scenarios.data(1, 0, keySpace, KeyOrder.UNIFORM, 7));
     Multiset<String> drawn = HashMultiset.create();
     byte[] buffer = new byte[count];
 

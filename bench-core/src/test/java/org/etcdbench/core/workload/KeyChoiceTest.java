@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.KeyOrder;
+import org.etcdbench.core.scenario.Scenarios;
 import org.junit.jupiter.api.Test;
 
 /** Tests the distributions of key popularity and value length. */
@@ -15,7 +16,7 @@ class KeyChoiceTest {
   private static final int REQUESTS = 50_000;
 
   private static Keys keys(KeyOrder order) {
-    return new Keys("", new Data(8, 10, KEYS, order, 7));
+    return new Keys("", Scenarios.data(8, 10, KEYS, order, 7));
   }
 
   @Test
@@ -44,7 +45,8 @@ class KeyChoiceTest {
 
   @Test
   void valuesAreAsOftenShortAsLong() {
-    Values values = new Values(new Data(8, 64 * 1024, KEYS, KeyOrder.SEQUENTIAL, 7, 1024));
+    Values values =
+        new Values(new Data(8, 64 * 1024, KEYS, KeyOrder.SEQUENTIAL, 7, 1024, null, null, null));
     int[] octaves = new int[7];
     for (long i = 0; i < REQUESTS; i++) {
       int length = values.newBuffer(i).length;

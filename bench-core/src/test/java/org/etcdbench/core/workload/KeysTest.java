@@ -10,13 +10,14 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.KeyOrder;
+import org.etcdbench.core.scenario.Scenarios;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class KeysTest {
   private static Data data(int keySizeBytes, long keySpace, KeyOrder order, long seed) {
-    return new Data(keySizeBytes, 0, keySpace, order, seed);
+    return Scenarios.data(keySizeBytes, 0, keySpace, order, seed);
   }
 
   private static Keys keys(String prefix, int keySizeBytes, long keySpace) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.util.zip.Deflater;
-import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.KeyOrder;
+import org.etcdbench.core.scenario.Scenarios;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ValuesTest {
 
   private static Values values(int valueSizeBytes, long seed) {
-    return new Values(new Data(8, valueSizeBytes, 1000, KeyOrder.UNIFORM, seed));
+    return new Values(Scenarios.data(8, valueSizeBytes, 1000, KeyOrder.UNIFORM, seed));
   }
 
   private static byte[] value(Values values, long index) {

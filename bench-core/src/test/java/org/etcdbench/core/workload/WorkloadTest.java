@@ -3,13 +3,11 @@ package org.etcdbench.core.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import org.etcdbench.core.Allocations;
-import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.DriverKind;
@@ -20,6 +18,7 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.junit.jupiter.api.Test;
 
 class WorkloadTest {
@@ -49,18 +48,17 @@ class WorkloadTest {
   @Test
   void listsAsManyKeysAsAreAskedForUnderItsPrefixAlone() {
     Scenario scenario =
-        new Scenario(
-            3,
-            DriverKind.LOOPBACK,
-            Operation.LIST,
-            Consistency.LINEARIZABLE,
-            Target.ALL,
-            new ClosedLoad(1, 1),
-            Scenarios.DATA,
-            new Iterations(0, new IterationLength.Requests(1)),
-            new Iterations(1, new IterationLength.Requests(100)),
-            Duration.ofSeconds(1),
-            300);
+        new ScenarioBuilder()
+            .members(3)
+            .driver(DriverKind.LOOPBACK)
+            .operation(Operation.LIST)
+            .consistency(Consistency.LINEARIZABLE)
+            .target(Target.ALL)
+            .data(Scenarios.DATA)
+            .warmup(new Iterations(0, new IterationLength.Requests(1, false)))
+            .measurement(new Iterations(1, new IterationLength.Requests(100, false)))
+            .limit(300)
+            .build();
     Workload workload = new Workload(scenario, "/p/");
     Request request = workload.newRequest();
     Request.Page page = Objects.requireNonNull(request.page());
@@ -108,7 +106,7 @@ class WorkloadTest {
 
   @Test
   void visitsOnlyKeysThatThePrefillHasWritten() {
-    Data few = new Data(2, 4, 50, KeyOrder.UNIFORM, 9);
+    Data few = Scenarios.data(2, 4, 50, KeyOrder.UNIFORM, 9);
     Workload workload = new Workload(Scenarios.range(Consistency.LINEARIZABLE, few), "/p/");
     List<String> written = new ArrayList<>();
     for (int number = 0; number < 50; number++) {

@@ -12,8 +12,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
-import org.etcdbench.core.driver.DriverSettings;
-import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.GeneratorResult;
 import org.etcdbench.core.scenario.DriverKind;
@@ -21,6 +19,7 @@ import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.jmh.Asked;
 import org.etcdbench.jmh.EngineAccess;
+import org.etcdbench.jmh.Harness;
 import org.etcdbench.jmh.LoadParam;
 import org.etcdbench.jmh.Scenarios;
 
@@ -65,8 +64,7 @@ public final class CeilingBenchmark {
   private static GeneratorResult measure(int loops) {
     Scenario scenario = Scenarios.of(Asked.PUT, LoadParam.C100_100.load(), KEY_SPACE);
     List<Driver> drivers =
-        Stream.generate(
-                () -> Drivers.open(DriverKind.LOOPBACK, new DriverSettings(scenario.timeout())))
+        Stream.generate(() -> Harness.driver(DriverKind.LOOPBACK, scenario.timeout()))
             .limit(loops)
             .toList();
     try {

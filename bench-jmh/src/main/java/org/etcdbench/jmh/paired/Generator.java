@@ -7,17 +7,22 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.run.Benchmark;
+import org.etcdbench.core.run.EtcdSecurity;
+import org.etcdbench.core.run.FreshMembers;
 import org.etcdbench.core.run.ObserveSettings;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.StopRules;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
+import org.etcdbench.core.scenario.MemberMachine;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.time.Time;
+import org.etcdbench.jmh.Harness;
 import org.etcdbench.jmh.Scenarios;
 
 /**
@@ -61,7 +66,8 @@ record Generator(DriverKind driver, PrintWriter out) {
             iterations(request.iterations(), request.lengths().measured()));
     Plan plan =
         new Plan(
-            new ProfileSource("paired", "", List.of()),
+            new ProfileSource(
+                "paired", "", List.of(), null, null, null, null, null, null, null, null),
             List.of(scenario),
             1,
             "",
@@ -69,16 +75,18 @@ record Generator(DriverKind driver, PrintWriter out) {
             ALL_MAY_FAIL_PCT,
             Duration.ZERO,
             LIMIT,
-            new ObserveSettings(false, List.of()));
+            EtcdSecurity.NONE,
+            new ObserveSettings(false, List.of()),
+            StopRules.NEVER,
+            MemberMachine.SHARED,
+            FreshMembers.TEST,
+            false,
+            false,
+            Map.of(),
+            null,
+            null);
     Benchmark.End end =
-        new Benchmark(
-                plan,
-                "paired",
-                new RunningMembers(request.endpoints()),
-                "",
-                Time.SYSTEM,
-                new WindowMarks(out))
-            .run();
+        Harness.run(plan, "paired", new RunningMembers(request.endpoints()), new WindowMarks(out));
     if (end.failed().isPresent()) {
       throw new IOException(end.failed().get());
     }

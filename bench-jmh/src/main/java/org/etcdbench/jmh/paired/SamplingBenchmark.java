@@ -17,14 +17,13 @@ import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.local.WorkDirectory;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
-import org.etcdbench.core.driver.DriverSettings;
-import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.observe.metrics.MetricsTarget;
 import org.etcdbench.core.observe.metrics.Scraper;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.jmh.Asked;
 import org.etcdbench.jmh.EngineAccess;
+import org.etcdbench.jmh.Harness;
 import org.etcdbench.jmh.LoadParam;
 import org.etcdbench.jmh.Members;
 import org.etcdbench.jmh.Scenarios;
@@ -76,7 +75,7 @@ public final class SamplingBenchmark {
     }
     Path scratch = Files.createTempDirectory("etcd-bench-sampling");
     try (ClusterProvider clusters = Members.prepare(args[3], scratch);
-        Driver driver = Drivers.open(DriverKind.LEAN, new DriverSettings(TIMEOUT))) {
+        Driver driver = Harness.driver(DriverKind.LEAN, TIMEOUT)) {
       Cluster cluster = clusters.open(Integer.parseInt(args[0]), "sampling");
       try (TestBed bed = new TestBed(cluster, Time.SYSTEM)) {
         List<Connection> connections =

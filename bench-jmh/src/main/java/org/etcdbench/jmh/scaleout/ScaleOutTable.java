@@ -22,6 +22,7 @@ import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.result.member.SlowMembers;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.report.internal.scaleout.MembershipPlan;
 import org.etcdbench.report.scaleout.Forecast;
 import org.etcdbench.report.scaleout.Forecaster;
 import org.etcdbench.report.scaleout.NewMembers;
@@ -85,7 +86,8 @@ public final class ScaleOutTable {
       Path directory = Path.of(args[0], known.name(), "latest");
       if (Files.exists(directory)) {
         BenchResult result = ResultStore.load(directory);
-        Forecast forecast = Forecaster.predict(result, List.of(5, 7), known.joining());
+        Forecast forecast =
+            Forecaster.predict(result, MembershipPlan.of(List.of(5, 7), known.joining()));
         result.scenarios().forEach(row -> System.out.println(line(known, row, forecast)));
       }
     }
@@ -156,7 +158,7 @@ public final class ScaleOutTable {
   /** Whether this run alone yields the right cause and, with one client, the right slow members. */
   private static boolean isRight(Case known, Scenario test, RunResult run) {
     ScenarioResult alone =
-        new ScenarioResult(test, List.of(run), new Verdict(run.findings()), null);
+        new ScenarioResult(test, List.of(run), new Verdict(run.findings()), null, null, null);
     Cause.Kind found = Causes.of(alone).orElseThrow().kind();
     Cause.Kind expected = known.causes().get(test.members());
     if (expected == null ? BLAMING.contains(found) : found != expected) {

@@ -23,6 +23,7 @@ import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.text.BuiltInProfiles;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.jmh.Harness;
 import org.etcdbench.jmh.Members;
 
 /** Repeats the tests behind the headline of {@code quick}, each time on new members. */
@@ -82,9 +83,7 @@ public final class SizesBenchmark {
     ClusterProvider local = Members.prepare(plan, Path.of(System.getProperty("java.io.tmpdir")));
     try (ClusterProvider clusters = variation.apply(local);
         ResultStore store = ResultStore.create(folder, Time.SYSTEM.now(), plan.source().name())) {
-      Benchmark.End end =
-          new Benchmark(plan, store.id(), clusters, "benchmark", Time.SYSTEM, new RunListener() {})
-              .run();
+      Benchmark.End end = Harness.run(plan, store.id(), clusters, new RunListener() {});
       if (end.failed().isPresent()) {
         throw new ClusterException(end.failed().get());
       }

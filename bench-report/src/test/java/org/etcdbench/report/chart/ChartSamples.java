@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +63,8 @@ final class ChartSamples {
             rate(2480, 14.6, RateChart.Outcome.HOLDS),
             rate(2480, 17.1, RateChart.Outcome.HOLDS)),
         List.of(new RateChart.Target("put.p99<20ms", 20)),
-        new RateChart.Range(2480, 3040));
+        new RateChart.Range(2480, 3040),
+        List.of());
   }
 
   private static RateChart.Trial rate(double perSec, double ms, RateChart.Outcome outcome) {
@@ -78,8 +80,16 @@ final class ChartSamples {
     rows.add(row(ROWS.get(4), 1.16, 1.09, 1.24, Call.BETTER));
     rows.add(row(ROWS.get(5), 0.91, 0.79, 1.05, Call.UNSURE));
     rows.add(row(ROWS.get(6), 1.01, 0.98, 1.03, Call.SAME));
-    rows.add(new IntervalChart.Row("txn, leader, 1 client", 0.63, null, Call.TOO_FEW_RUNS));
-    rows.add(new IntervalChart.Row("watch <fan-out> & more", Double.NaN, null, Call.TOO_FEW_RUNS));
+    rows.add(
+        new IntervalChart.Row(
+            "txn, leader, 1 client", 0.63, null, Call.TOO_FEW_RUNS, Call.TOO_FEW_RUNS.word()));
+    rows.add(
+        new IntervalChart.Row(
+            "watch <fan-out> & more",
+            Double.NaN,
+            null,
+            Call.TOO_FEW_RUNS,
+            Call.TOO_FEW_RUNS.word()));
     return new IntervalChart("Requests per second, 7 members against 3", 5, rows);
   }
 
@@ -107,7 +117,7 @@ final class ChartSamples {
 
   private static IntervalChart.Row row(
       String label, double ratio, double low, double high, Call call) {
-    return new IntervalChart.Row(label, ratio, new Interval(low, high), call);
+    return new IntervalChart.Row(label, ratio, new Interval(low, high), call, call.word());
   }
 
   static Chart percentiles(int... sizes) {
@@ -115,7 +125,7 @@ final class ChartSamples {
     for (int size : sizes) {
       curves.add(curve(size + " members", 0.45 + 0.28 * size, 10_000 + 40_000 * (size % 3)));
     }
-    return new PercentileChart("Response time of put by percentile", curves);
+    return new PercentileChart("Response time of put by percentile", curves, List.of());
   }
 
   private static Chart percentilesWithLongNames() {
@@ -125,7 +135,8 @@ final class ChartSamples {
             curve("put, leader, 100 clients, 3 members", 16, 50_000),
             curve("put, all members, 100 clients, 3 members", 21, 50_000),
             curve("put, leader, 100 clients, 7 members", 33, 50_000),
-            curve("put, all members, 100 clients, 7 members", 46, 50_000)));
+            curve("put, all members, 100 clients, 7 members", 46, 50_000)),
+        List.of());
   }
 
   private static PercentileChart.Curve curve(String label, double medianMs, int requests) {
@@ -143,12 +154,19 @@ final class ChartSamples {
     List<TimeChart.Panel> panels =
         List.of(
             new TimeChart.Panel(
-                "throughput", Unit.PER_SEC, false, List.of(line("put", 0, 120, 6074, 0.04, 1))),
+                "throughput",
+                Unit.PER_SEC,
+                false,
+                List.of(line("put", 0, 120, 6074, 0.04, 1)),
+                List.of(),
+                List.of()),
             new TimeChart.Panel(
                 "response time",
                 Unit.MS,
                 true,
-                List.of(line("p50", 0, 120, 15.2, 0.05, 2), line("p99", 0, 120, 36.6, 0.25, 3))));
+                List.of(line("p50", 0, 120, 15.2, 0.05, 2), line("p99", 0, 120, 36.6, 0.25, 3)),
+                List.of(),
+                List.of()));
     return new TimeChart(
         "Put over time, 3 members",
         panels,
@@ -159,7 +177,9 @@ final class ChartSamples {
             new TimeChart.Event(23, Marker.TRIANGLE, "slow apply", "m3 took 180 ms"),
             new TimeChart.Event(24, Marker.SQUARE, "GC pause", "38 ms"),
             new TimeChart.Event(25, Marker.SQUARE, "GC pause", "22 ms"),
-            new TimeChart.Event(118, Marker.CROSS, "member lost", "m3 is gone")));
+            new TimeChart.Event(118, Marker.CROSS, "member lost", "m3 is gone")),
+        1,
+        null);
   }
 
   private static Chart timeOfRuns() {
@@ -173,9 +193,13 @@ final class ChartSamples {
     }
     return new TimeChart(
         "Throughput of five runs",
-        List.of(new TimeChart.Panel("requests per second", Unit.PER_SEC, false, lines)),
+        List.of(
+            new TimeChart.Panel(
+                "requests per second", Unit.PER_SEC, false, lines, List.of(), List.of())),
         sections,
-        List.of(new TimeChart.Event(400, Marker.CROSS, "member lost", "m3 is gone")));
+        List.of(new TimeChart.Event(400, Marker.CROSS, "member lost", "m3 is gone")),
+        1,
+        null);
   }
 
   /** Ten-second points, one of which contains a three-second outage. */
@@ -206,11 +230,14 @@ final class ChartSamples {
     return new TimeChart(
         "Two runs of five minutes",
         List.of(
-            new TimeChart.Panel("throughput", Unit.PER_SEC, false, List.of(line)),
-            new TimeChart.Panel("response time", Unit.MS, true, List.of(tail))),
+            new TimeChart.Panel(
+                "throughput", Unit.PER_SEC, false, List.of(line), List.of(), List.of()),
+            new TimeChart.Panel(
+                "response time", Unit.MS, true, List.of(tail), List.of(), List.of())),
         sections,
         List.of(),
-        10);
+        10,
+        null);
   }
 
   private static Chart timeOverlaid() {
@@ -221,9 +248,13 @@ final class ChartSamples {
     }
     return new TimeChart(
         "Throughput of five runs, laid over one another",
-        List.of(new TimeChart.Panel("requests per second", Unit.PER_SEC, false, lines)),
+        List.of(
+            new TimeChart.Panel(
+                "requests per second", Unit.PER_SEC, false, lines, List.of(), List.of())),
         List.of(),
-        List.of());
+        List.of(),
+        1,
+        null);
   }
 
   private static TimeChart.Line line(
@@ -235,7 +266,7 @@ final class ChartSamples {
       double value = level * Math.exp(noise * random.nextGaussian());
       points.add(new Point(fromSec + sec, election ? Double.NaN : value));
     }
-    return new TimeChart.Line(label, points);
+    return new TimeChart.Line(label, TimeChart.Summary.MEAN, points, List.of());
   }
 
   static Chart bars() {
@@ -249,7 +280,7 @@ final class ChartSamples {
                   bar("5 members", i == 2 ? Double.NaN : Math.sqrt(QPS3[i] * QPS7[i]), null),
                   bar("7 members", QPS7[i], ERROR7[i]))));
     }
-    return new BarChart("Requests per second", Unit.PER_SEC, groups);
+    return new BarChart("Requests per second", Unit.PER_SEC, groups, BarChart.Scaling.TOGETHER);
   }
 
   private static BarChart.Bar bar(String series, double value, @Nullable Double error) {
@@ -258,8 +289,8 @@ final class ChartSamples {
   }
 
   private static Chart barsByGroup() {
-    return BarChart.fitting(
-        "p99 of the response time",
+    return new BarChart(
+        "p99 of the response time, each row scaled separately",
         Unit.MS,
         List.of(
             new BarChart.Group(
@@ -270,7 +301,8 @@ final class ChartSamples {
                 List.of(bar("3 members", 34.2, null), bar("7 members", 88.0, null))),
             new BarChart.Group(
                 "nothing",
-                List.of(bar("3 members", Double.NaN, null), bar("7 members", Double.NaN, null)))));
+                List.of(bar("3 members", Double.NaN, null), bar("7 members", Double.NaN, null)))),
+        BarChart.Scaling.BY_GROUP);
   }
 
   static Chart heat() {
@@ -309,7 +341,8 @@ final class ChartSamples {
       double level = i < 22 ? 723 : i < 41 ? 655 : 702;
       double value = level * (1 + 0.012 * random.nextGaussian()) * (i == 33 ? 0.88 : 1);
       String date = LocalDate.of(2026, 9, 1).plusDays(i).toString();
-      scores.add(new TrendChart.Score(date, i == 12 ? Double.NaN : value, i == 33));
+      scores.add(
+          new TrendChart.Score(date, i == 12 ? Double.NaN : value, i == 33, Optional.empty()));
     }
     return new TrendChart(
         "put, leader, 1 client: requests per second",
@@ -321,7 +354,8 @@ final class ChartSamples {
             new TrendChart.Segment(41, 59, 702)),
         List.of(
             new TrendChart.Change(22, "-9.8 % (-10.6 to -9.0)", Call.WORSE),
-            new TrendChart.Change(41, "+7.7 % (6.8 to 8.5)", Call.BETTER)));
+            new TrendChart.Change(41, "+7.7 % (6.8 to 8.5)", Call.BETTER)),
+        List.of());
   }
 
   static Chart split() {
@@ -331,7 +365,8 @@ final class ChartSamples {
         List.of(
             parts("3 members", 0.62, 0.21, 0.05, 0.50),
             parts("5 members", 0.85, 0.55, 0.05, 0.52),
-            parts("7 members", 0.90, 1.02, 0.06, 0.61)));
+            parts("7 members", 0.90, 1.02, 0.06, 0.61)),
+        null);
   }
 
   private static SplitBar.Row parts(
@@ -349,15 +384,16 @@ final class ChartSamples {
   static Map<String, Chart> degenerate() {
     Map<String, Chart> charts = new LinkedHashMap<>();
     charts.put("no-intervals", new IntervalChart("t", 0, List.of()));
-    charts.put("no-percentiles", new PercentileChart("t", List.of()));
+    charts.put("no-percentiles", new PercentileChart("t", List.of(), List.of()));
     charts.put(
         "one-percentile",
         new PercentileChart(
             "t",
             List.of(
                 new PercentileChart.Curve("none", List.of()),
-                new PercentileChart.Curve("one", List.of(new PercentileChart.At(50, 3))))));
-    charts.put("no-bars", new BarChart("t", Unit.MS, List.of()));
+                new PercentileChart.Curve("one", List.of(new PercentileChart.At(50, 3)))),
+            List.of()));
+    charts.put("no-bars", new BarChart("t", Unit.MS, List.of(), BarChart.Scaling.TOGETHER));
     charts.put(
         "zero-bar",
         new BarChart(
@@ -365,19 +401,22 @@ final class ChartSamples {
             Unit.MS,
             List.of(
                 new BarChart.Group("empty", List.of()),
-                new BarChart.Group("zero", List.of(bar("a", 0, null))))));
+                new BarChart.Group("zero", List.of(bar("a", 0, null)))),
+            BarChart.Scaling.TOGETHER));
     charts.put("no-heat", new HeatMap("t", "x", "y", true, List.of(), List.of()));
-    charts.put("no-trend", new TrendChart("t", Unit.MS, List.of(), List.of(), List.of()));
+    charts.put(
+        "no-trend", new TrendChart("t", Unit.MS, List.of(), List.of(), List.of(), List.of()));
     charts.put(
         "one-score",
         new TrendChart(
             "t",
             Unit.MS,
-            List.of(new TrendChart.Score("2026-11-01", 5, true)),
+            List.of(new TrendChart.Score("2026-11-01", 5, true, Optional.empty())),
+            List.of(),
             List.of(),
             List.of()));
-    charts.put("no-split", new SplitBar("t", Unit.MS, List.of()));
-    charts.put("zero-split", new SplitBar("t", Unit.MS, List.of(parts("r", 0, 0, 0, 0))));
+    charts.put("no-split", new SplitBar("t", Unit.MS, List.of(), null));
+    charts.put("zero-split", new SplitBar("t", Unit.MS, List.of(parts("r", 0, 0, 0, 0)), null));
     charts.put("no-time", timeOf(List.of()));
     charts.put("one-point", timeOf(List.of(new Point(3, 5))));
     charts.put("equal", timeOf(List.of(new Point(3, 5), new Point(4, 5))));
@@ -394,13 +433,16 @@ final class ChartSamples {
   }
 
   private static Chart timeOf(List<Point> points) {
-    List<TimeChart.Line> lines = List.of(new TimeChart.Line("line", points));
+    List<TimeChart.Line> lines =
+        List.of(new TimeChart.Line("line", TimeChart.Summary.MEAN, points, List.of()));
     return new TimeChart(
         "t",
         List.of(
-            new TimeChart.Panel("log", Unit.MS, true, lines),
-            new TimeChart.Panel("linear", Unit.MS, false, lines)),
+            new TimeChart.Panel("log", Unit.MS, true, lines, List.of(), List.of()),
+            new TimeChart.Panel("linear", Unit.MS, false, lines, List.of(), List.of())),
         List.of(),
-        List.of());
+        List.of(),
+        1,
+        null);
   }
 }

@@ -149,7 +149,7 @@ class ChartsTest {
   void refusesWhatCannotBeDrawn() {
     assertThatThrownBy(() -> new PercentileChart.At(100, 1))
         .hasMessage("percentile must be at least 0 and below 100, got: 100.0");
-    assertThatThrownBy(() -> new IntervalChart.Row("r", 0, null, Call.UNSURE))
+    assertThatThrownBy(() -> new IntervalChart.Row("r", 0, null, Call.UNSURE, Call.UNSURE.word()))
         .hasMessage("ratio must be above 0 or NaN, got: 0.0");
     assertThatThrownBy(() -> new Interval(2, 1))
         .hasMessage("an interval must be finite and low <= high, got: 2.0 to 1.0");
@@ -162,7 +162,8 @@ class ChartsTest {
                     Unit.MS,
                     List.of(),
                     List.of(),
-                    List.of(new TrendChart.Change(0, "c", Call.WORSE))))
+                    List.of(new TrendChart.Change(0, "c", Call.WORSE)),
+                    List.of()))
         .hasMessage("score index must be below 0, got: 0");
   }
 

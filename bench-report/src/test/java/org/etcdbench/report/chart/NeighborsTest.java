@@ -19,7 +19,10 @@ class NeighborsTest {
 
   private static SplitBar sync(String member, Unit unit, double value) {
     return new SplitBar(
-        "t", unit, List.of(new SplitBar.Row(member, List.of(new SplitBar.Part("sync", value)))));
+        "t",
+        unit,
+        List.of(new SplitBar.Row(member, List.of(new SplitBar.Part("sync", value)))),
+        null);
   }
 
   private static double length(String svg) {
@@ -53,7 +56,7 @@ class NeighborsTest {
   void aBarTooShortForItsFiguresListsThem() {
     List<SplitBar.Part> parts =
         List.of(new SplitBar.Part("sync", 1.25), new SplitBar.Part("waiting: queues", 2.5));
-    Chart chart = new SplitBar("t", Unit.MS, List.of(new SplitBar.Row("m1", parts)));
+    Chart chart = new SplitBar("t", Unit.MS, List.of(new SplitBar.Row("m1", parts)), null);
 
     assertThat(chart.svg("a", List.of(sync("m2", Unit.MS, 200))))
         .contains(">sync 1.25, waiting 2.50<");
@@ -85,7 +88,7 @@ class NeighborsTest {
   private static Chart percentiles(double ms) {
     List<PercentileChart.At> points =
         List.of(new PercentileChart.At(0, 1), new PercentileChart.At(100 - 1 / ms, ms));
-    return new PercentileChart("t", List.of(new PercentileChart.Curve("c", points)));
+    return new PercentileChart("t", List.of(new PercentileChart.Curve("c", points)), List.of());
   }
 
   private static Chart rates(double ms) {
@@ -102,6 +105,9 @@ class NeighborsTest {
   private static Chart intervals(double ratio) {
     Interval interval = new Interval(ratio * 0.9, ratio * 1.1);
     return new IntervalChart(
-        "t", 0, List.of(new IntervalChart.Row("row " + ratio, ratio, interval, Call.WORSE)));
+        "t",
+        0,
+        List.of(
+            new IntervalChart.Row("row " + ratio, ratio, interval, Call.WORSE, Call.WORSE.word())));
   }
 }

@@ -4,17 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.EnvironmentKey;
 import org.etcdbench.core.result.OpenSamples;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.report.imported.ImportedSamples;
 import org.junit.jupiter.api.Test;
 
@@ -143,45 +145,24 @@ class ComparabilityTest {
   }
 
   private static BenchResult changed(BenchResult result) {
-    return new BenchResult(
-        result.schemaVersion(),
-        result.id(),
-        result.status(),
-        result.startedAt().plusSeconds(2 * 86_400),
-        result.endedAt().plusSeconds(2 * 86_400),
-        new ProfileSource("nightly", "name: nightly\n", List.of()),
-        result.environment(),
-        result.scenarios());
+    return RecordBuilder.copyOf(result)
+        .with(BenchResult::startedAt, result.startedAt().plusSeconds(2 * 86_400))
+        .with(BenchResult::endedAt, result.endedAt().plusSeconds(2 * 86_400))
+        .with(BenchResult::profile, ResultParts.profile("nightly", "name: nightly\n", List.of()))
+        .build();
   }
 
   private static Scenario put(DriverKind driver) {
     Scenario put = ResultSamples.put(3);
-    return new Scenario(
-        3,
-        driver,
-        put.operation(),
-        null,
-        put.target(),
-        put.load(),
-        put.data(),
-        put.warmup(),
-        put.measurement(),
-        put.timeout());
+    return ScenarioBuilder.copyOf(put).members(3).driver(driver).build();
   }
 
   private static Scenario open(Rate rate, int maxInFlight) {
     Scenario open = OpenSamples.put(DriverKind.LEAN, 100, Arrival.CONSTANT);
-    return new Scenario(
-        3,
-        open.driver(),
-        open.operation(),
-        null,
-        open.target(),
-        new OpenLoad(10, rate, Arrival.CONSTANT, maxInFlight),
-        open.data(),
-        open.warmup(),
-        open.measurement(),
-        open.timeout());
+    return ScenarioBuilder.copyOf(open)
+        .members(3)
+        .load(new OpenLoad(10, rate, Arrival.CONSTANT, maxInFlight))
+        .build();
   }
 
   private static Environment withDriver(String driver, String detail) {
@@ -194,21 +175,11 @@ class ComparabilityTest {
 
   private static Environment environment(
       String driver, String detail, String kernel, List<String> jvmArgs) {
-    return new Environment(
-        HERE.toolVersion(),
-        driver,
-        detail,
-        HERE.cluster(),
-        HERE.etcdVersion(),
-        HERE.etcdOrigin(),
-        HERE.osName(),
-        kernel,
-        HERE.arch(),
-        HERE.cpuModel(),
-        HERE.cpus(),
-        HERE.memoryBytes(),
-        HERE.jvm(),
-        jvmArgs,
-        HERE.dataFileSystem());
+    return RecordBuilder.copyOf(HERE)
+        .with(Environment::driver, driver)
+        .with(Environment::driverDetail, detail)
+        .with(Environment::osVersion, kernel)
+        .with(Environment::jvmArgs, jvmArgs)
+        .build();
   }
 }

@@ -10,11 +10,12 @@ import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
-import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.scenario.Scenarios;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -249,31 +250,17 @@ class ComparisonTest {
 
   private static Scenario withLoad(int conns, int clients) {
     Scenario put = ResultSamples.put(3);
-    return new Scenario(
-        put.members(),
-        DriverKind.LEAN,
-        put.operation(),
-        null,
-        put.target(),
-        new ClosedLoad(conns, clients),
-        put.data(),
-        put.warmup(),
-        put.measurement(),
-        put.timeout());
+    return ScenarioBuilder.copyOf(put)
+        .driver(DriverKind.LEAN)
+        .load(new ClosedLoad(conns, clients))
+        .build();
   }
 
   private static Scenario withValueSize(int bytes) {
     Scenario put = ResultSamples.put(3);
-    return new Scenario(
-        put.members(),
-        DriverKind.LEAN,
-        put.operation(),
-        put.consistency(),
-        put.target(),
-        put.load(),
-        new Data(8, bytes, 100_000, KeyOrder.UNIFORM, 1),
-        put.warmup(),
-        put.measurement(),
-        put.timeout());
+    return ScenarioBuilder.copyOf(put)
+        .driver(DriverKind.LEAN)
+        .data(Scenarios.data(8, bytes, 100_000, KeyOrder.UNIFORM, 1))
+        .build();
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
@@ -123,7 +124,7 @@ class DifferenceTest {
 
   @Test
   void saysWhyThereIsNone() {
-    ScenarioResult unmeasured = new ScenarioResult(PUT, List.of(), new Verdict(List.of()));
+    ScenarioResult unmeasured = ResultParts.row(PUT, List.of(), new Verdict(List.of()));
     List<ScenarioResult> imported = ImportedSamples.twoSizes().scenarios();
 
     assertThat(difference(unmeasured, row(1, 5, 1), true).whyNot())
@@ -165,6 +166,6 @@ class DifferenceTest {
   }
 
   private static ScenarioResult row(List<RunResult> runs) {
-    return new ScenarioResult(PUT, runs, new Verdict(List.of()));
+    return ResultParts.row(PUT, runs, new Verdict(List.of()));
   }
 }

@@ -9,14 +9,15 @@ import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.internal.AuditRow;
 import org.etcdbench.core.scenario.Arrival;
-import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.junit.jupiter.api.Test;
 
 class RowWordsTest {
@@ -26,22 +27,23 @@ class RowWordsTest {
   void namesTheAuditByItsPurposeAndOmitsTheKeysOfBothRows() {
     Scenario put = ResultSamples.put(3);
     Scenario audit =
-        new Scenario(
-            3,
-            put.driver(),
-            put.operation(),
-            null,
-            Target.ALL,
-            new OpenLoad(3, new Rate.Constant(10), Arrival.POISSON, 100),
-            new Data(
-                AuditRow.KEY_DIGITS,
-                put.data().valueSizeBytes(),
-                AuditRow.KEY_SPACE,
-                KeyOrder.SEQUENTIAL,
-                1),
-            new Iterations(0, SECOND),
-            new Iterations(1, SECOND),
-            put.timeout());
+        new ScenarioBuilder()
+            .members(3)
+            .driver(put.driver())
+            .operation(put.operation())
+            .target(Target.ALL)
+            .load(new OpenLoad(3, new Rate.Constant(10), Arrival.POISSON, 100))
+            .data(
+                Scenarios.data(
+                    AuditRow.KEY_DIGITS,
+                    put.data().valueSizeBytes(),
+                    AuditRow.KEY_SPACE,
+                    KeyOrder.SEQUENTIAL,
+                    1))
+            .warmup(new Iterations(0, SECOND))
+            .measurement(new Iterations(1, SECOND))
+            .timeout(put.timeout())
+            .build();
     List<ScenarioResult> rows =
         new ResultSamples().row(put, 1, 2).row(audit, List.of()).build().scenarios();
 

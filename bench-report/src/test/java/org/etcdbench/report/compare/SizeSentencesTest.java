@@ -11,14 +11,17 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.OpenSamples;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.report.imported.ImportedSamples;
 import org.junit.jupiter.api.Test;
 
@@ -78,7 +81,7 @@ class SizeSentencesTest {
             .row(ResultSamples.put(7), 4, 3.2, ResultSamples.SHARED_HOST, election)
             .build();
     Cause cpu =
-        new Cause(
+        ResultParts.cause(
             Cause.Kind.CPU,
             List.of(Cause.Kind.WAL_FSYNC),
             "CPU-bound",
@@ -111,8 +114,8 @@ class SizeSentencesTest {
 
   private static ScenarioResult syncing(ScenarioResult row, double ms) {
     Map<Indicator, Double> indicators = Map.of(Indicator.FSYNC_MEAN_MS, ms);
-    Cause cause = new Cause(Cause.Kind.NONE, List.of(), "", "", indicators);
-    return new ScenarioResult(row.scenario(), row.runs(), row.verdict(), cause);
+    Cause cause = ResultParts.cause(Cause.Kind.NONE, List.of(), "", "", indicators);
+    return RecordBuilder.copyOf(row).with(ScenarioResult::cause, cause).build();
   }
 
   @Test
@@ -203,17 +206,7 @@ class SizeSentencesTest {
   }
 
   private static Scenario withMembers(Scenario of, int members) {
-    return new Scenario(
-        members,
-        of.driver(),
-        of.operation(),
-        of.consistency(),
-        of.target(),
-        of.load(),
-        of.data(),
-        of.warmup(),
-        of.measurement(),
-        of.timeout());
+    return ScenarioBuilder.copyOf(of).members(members).build();
   }
 
   @Test
@@ -224,7 +217,7 @@ class SizeSentencesTest {
             .row(ResultSamples.put(7), 4, 3.2)
             .build();
     Cause cpu =
-        new Cause(
+        ResultParts.cause(
             Cause.Kind.CPU,
             List.of(),
             "CPU-bound",
@@ -236,22 +229,18 @@ class SizeSentencesTest {
   }
 
   private static BenchResult withCause(BenchResult result, Cause cause) {
-    return new BenchResult(
-        result.schemaVersion(),
-        result.id(),
-        result.status(),
-        result.startedAt(),
-        result.endedAt(),
-        result.profile(),
-        result.environment(),
-        result.scenarios().stream()
-            .map(row -> new ScenarioResult(row.scenario(), row.runs(), row.verdict(), cause))
-            .toList());
+    return RecordBuilder.copyOf(result)
+        .with(
+            BenchResult::scenarios,
+            result.scenarios().stream()
+                .map(row -> RecordBuilder.copyOf(row).with(ScenarioResult::cause, cause).build())
+                .toList())
+        .build();
   }
 
   private static List<String> texts(BenchResult result) {
     return SizeSentences.of(Comparison.by(ScenarioKey.MEMBERS, result)).stream()
-        .map(SizeSentence::text)
+        .map(sentence -> sentence.step() + ", " + sentence.item())
         .toList();
   }
 }

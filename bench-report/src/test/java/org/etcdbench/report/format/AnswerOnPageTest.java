@@ -7,11 +7,14 @@ import java.util.List;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.report.imported.ImportedSamples;
 import org.junit.jupiter.api.Test;
@@ -78,18 +81,10 @@ class AnswerOnPageTest {
   void aTargetStandsAtTheTopAndInTheDrawings() throws Exception {
     BenchResult result = sizes(5);
     ProfileSource profile =
-        new ProfileSource("quick", "", List.of(), List.of(Slo.parse("put.p99<5ms")));
-    Document page =
-        page(
-            new BenchResult(
-                result.schemaVersion(),
-                result.id(),
-                result.status(),
-                result.startedAt(),
-                result.endedAt(),
-                profile,
-                result.environment(),
-                result.scenarios()));
+        RecordBuilder.copyOf(ResultParts.profile("quick", "", List.of()))
+            .with(ProfileSource::slo, List.of(Slo.parse("put.p99<5ms")))
+            .build();
+    Document page = page(RecordBuilder.copyOf(result).with(BenchResult::profile, profile).build());
 
     assertThat(text(sheet(page))).contains("PASS put.p99<5ms with 3 members: ", "FAIL put.p99<5ms");
     assertThat(HtmlFormatTest.elements(page, "desc"))
@@ -147,17 +142,10 @@ class AnswerOnPageTest {
 
   private static Scenario put(int members, int clients) {
     Scenario put = ResultSamples.put(members);
-    return new Scenario(
-        members,
-        put.driver(),
-        put.operation(),
-        null,
-        put.target(),
-        new ClosedLoad(clients, clients),
-        put.data(),
-        put.warmup(),
-        put.measurement(),
-        put.timeout());
+    return ScenarioBuilder.copyOf(put)
+        .members(members)
+        .load(new ClosedLoad(clients, clients))
+        .build();
   }
 
   private static Document page(BenchResult result) throws Exception {

@@ -27,11 +27,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class CapacityTextTest {
   @Test
-  @SuppressWarnings("deprecation")
   void givesTheEstimateItsIntervalAndAPlanningRateAndThenTheTrialsByRate() throws IOException {
     StringBuilder out = new StringBuilder();
 
-    new CapacityText(result(CapacitySamples.fitted()), 80, false).write(out);
+    TerminalWriter.USUAL.writeSummary(CapacityView.of(result(CapacitySamples.fitted())), out);
 
     assertThat(out.toString().replaceAll("\\s+", " "))
         .containsSubsequence(
@@ -65,11 +64,10 @@ class CapacityTextTest {
   }
 
   @Test
-  @SuppressWarnings("deprecation")
   void anOlderResultGetsItsEstimateFromThePassingAndFailingRates() throws IOException {
     StringBuilder out = new StringBuilder();
 
-    new CapacityText(result(search(3, 4200, 4600, 600)), 80, false).write(out);
+    TerminalWriter.USUAL.writeSummary(CapacityView.of(result(search(3, 4200, 4600, 600))), out);
 
     assertThat(out.toString().replaceAll("\\s+", " "))
         .containsSubsequence(
@@ -114,7 +112,8 @@ class CapacityTextTest {
             false,
             none.end(),
             "",
-            none.trials());
+            none.trials(),
+            null);
 
     assertThat(CapacityAnswer.of(result(tight)).get(0).remarks())
         .containsExactly("Even the median latency at that rate was 19.7 ms, so relax the target.");
@@ -188,7 +187,22 @@ class CapacityTextTest {
     CapacityResult plain = search(3, 4200, 4600, 40);
     CapacityTrial passed =
         new CapacityTrial(
-            4200, 1, TrialReason.FIRST, TrialVerdict.HOLDS, false, 10, 0.8, 1, 6.0, 127.0, null);
+            4200,
+            1,
+            TrialReason.FIRST,
+            TrialVerdict.HOLDS,
+            false,
+            10,
+            0.8,
+            1,
+            6.0,
+            127.0,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null);
     CapacityResult search =
         new CapacityResult(
             plain.scenario(),
@@ -200,7 +214,8 @@ class CapacityTextTest {
             false,
             plain.end(),
             "",
-            List.of(passed));
+            List.of(passed),
+            null);
 
     assertThat(CapacityAnswer.of(result(search)).get(0).remarks())
         .filteredOn(remark -> remark.contains("127 ms") && remark.contains("0.80%"))

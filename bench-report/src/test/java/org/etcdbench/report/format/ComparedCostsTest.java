@@ -13,10 +13,11 @@ import java.util.Map;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
-import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.format.internal.export.JsonFormat;
@@ -44,17 +45,10 @@ class ComparedCostsTest {
     Instant from = run.startedAt();
     MemberMetrics member =
         new MemberMetrics("m1", "", from, from.plusSeconds(1), 2, 0, null, false, metrics);
-    return new RunResult(
-        run.run(),
-        run.position(),
-        from,
-        "",
-        run.pinned(),
-        run.before(),
-        run.after(),
-        run.iterations(),
-        new Observations(List.of(member), List.of(), null, null, null),
-        run.findings());
+    return RecordBuilder.copyOf(run)
+        .with(RunResult::startedAt, from)
+        .with(RunResult::observed, ResultParts.observations(List.of(member)).build())
+        .build();
   }
 
   private static Pair writes(BenchResult result) {

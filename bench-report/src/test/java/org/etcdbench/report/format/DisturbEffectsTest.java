@@ -16,6 +16,7 @@ import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.RequestImpact;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.StepEffect;
@@ -24,7 +25,10 @@ import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.StepEffect.Figure;
 import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.report.internal.view.disturb.DisturbComparisonView;
+import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.summary.DisturbComparison;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DisturbEffectsTest {
 
   private static final WriteAudit CLEAN =
-      new WriteAudit(1500, 0, 0, Map.of(), 0, List.of(), List.of("m1"));
+      new WriteAudit(1500, 0, 0, Map.of(), 0, List.of(), List.of("m1"), null);
 
   private static DisturbStep step(
       String event, Conclusion conclusion, double gapMs, double rawGapMs) {
@@ -66,16 +70,21 @@ class DisturbEffectsTest {
             null,
             null,
             2.0,
-            effect);
-    return new DisturbStep(
-        event + "@20s", event + " happened", null, 20, 0.1, List.of(impact), List.of());
+            effect,
+            null,
+            null,
+            null,
+            null);
+    return ResultParts.step(event + "@20s", event + " happened", 20, 0.1)
+        .with(DisturbStep::impacts, List.of(impact))
+        .build();
   }
 
   private static BenchResult result(DisturbStep... steps) {
     return new ResultSamples()
         .row(ResultSamples.put(3), 1, 1.6)
         .build()
-        .withDisturbance(new DisturbResult(List.of(steps), CLEAN));
+        .withDisturbance(new DisturbResult(List.of(steps), CLEAN, null, null));
   }
 
   static BenchResult kills(double... gapsMs) {
@@ -111,12 +120,16 @@ class DisturbEffectsTest {
             null,
             step("add", Conclusion.TOO_SHORT, 0, 0).impacts().get(0).effect(),
             10.0,
-            true);
+            true,
+            null,
+            null);
     List<DisturbStep> steps =
         new ArrayList<>(
             Collections.nCopies(harmless, step("compact", Conclusion.NO_EFFECT, 20, 20)));
     steps.add(
-        new DisturbStep("seen", "m4 was added", null, 65, 0, List.of(none), List.of())
+        ResultParts.step("seen", "m4 was added", 65, 0)
+            .with(DisturbStep::impacts, List.of(none))
+            .build()
             .withProbeReads(Latency.ofValues(3_000_000, 3_000_000, 240_000_000)));
     return result(steps.toArray(DisturbStep[]::new));
   }
@@ -245,22 +258,18 @@ class DisturbEffectsTest {
     ResultSamples samples = new ResultSamples();
     RunResult run = samples.run(ResultSamples.put(3), 1, 1.6, 0);
     RunResult existing =
-        new RunResult(
-            1,
-            1,
-            run.startedAt(),
-            "/etcd-bench/id/",
-            run.pinned(),
-            run.before(),
-            run.after(),
-            run.iterations(),
-            null,
-            List.of());
+        RecordBuilder.copyOf(run)
+            .with(RunResult::run, 1)
+            .with(RunResult::position, 1)
+            .with(RunResult::keyPrefix, "/etcd-bench/id/")
+            .with(RunResult::observed, null)
+            .with(RunResult::findings, List.of())
+            .build();
     BenchResult result =
         samples
             .row(ResultSamples.put(3), List.of(existing))
             .build()
-            .withDisturbance(new DisturbResult(List.of(), CLEAN));
+            .withDisturbance(new DisturbResult(List.of(), CLEAN, null, null));
 
     assertThat(as("summary", result)).contains("3 members observed").doesNotContain("disturbed");
   }
@@ -276,11 +285,11 @@ class DisturbEffectsTest {
   }
 
   @Test
-  @SuppressWarnings("deprecation")
   void fourRunsShowADifferenceOnlyIfTheRangesDoNotOverlap() throws IOException {
     BenchResult old = kills(1000, 1100, 1200, 1300);
     StringBuilder text = new StringBuilder();
-    DisturbComparisonText.write(compare(old, kills(5000, 5100, 5200, 5300)), 80, text);
+    TerminalWriter.USUAL.writeSummary(
+        DisturbComparisonView.of(compare(old, kills(5000, 5100, 5200, 5300))), text);
 
     assertThat(text.toString().replaceAll("\\s+", " "))
         .contains(
@@ -300,11 +309,12 @@ class DisturbEffectsTest {
   @Test
   void aSideThatLostWritesIsNamedAndNotCompared() {
     BenchResult slow = kills(5000, 5100, 5200, 5300);
-    WriteAudit lost = new WriteAudit(10, 0, 0, Map.of("m1", 2L), 0, List.of(), List.of("m1"));
+    WriteAudit lost = new WriteAudit(10, 0, 0, Map.of("m1", 2L), 0, List.of(), List.of("m1"), null);
     DisturbComparison comparison =
         compare(
             kills(1000, 1100, 1200, 1300),
-            slow.withDisturbance(new DisturbResult(slow.disturbed().orElseThrow().steps(), lost)));
+            slow.withDisturbance(
+                new DisturbResult(slow.disturbed().orElseThrow().steps(), lost, null, null)));
 
     assertThat(comparison.differences()).isEmpty();
     assertThat(comparison.sentences())

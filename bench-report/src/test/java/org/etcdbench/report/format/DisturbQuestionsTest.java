@@ -21,6 +21,7 @@ import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.result.OpenSamples;
 import org.etcdbench.core.result.RequestImpact;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.StepEffect;
 import org.etcdbench.core.result.StepEffect.Check;
@@ -30,6 +31,7 @@ import org.etcdbench.core.result.StorageRun;
 import org.etcdbench.core.result.WatchLag;
 import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.core.run.internal.disturb.AuditedKeys;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Operation;
@@ -49,7 +51,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** For seeded figures, the first sentence, the first table and the JSON give the same answer. */
 class DisturbQuestionsTest {
   private static final WriteAudit CLEAN =
-      new WriteAudit(1500, 0, 0, Map.of(), 0, List.of(), List.of("m1"));
+      new WriteAudit(1500, 0, 0, Map.of(), 0, List.of(), List.of("m1"), null);
   private static final List<Conclusion> CONCLUSIONS =
       List.of(Conclusion.EFFECT, Conclusion.TOO_NOISY, Conclusion.NO_EFFECT);
 
@@ -70,15 +72,13 @@ class DisturbQuestionsTest {
           new SeenChange(
               40.0 * member + took, "caught up", SeenChange.Kind.CAUGHT_UP, "m" + member);
       steps.add(
-          new DisturbStep(
-              "add-member@+20s",
-              "joined",
-              null,
-              40.0 * member,
-              1,
-              List.of(impact(CONCLUSIONS.get(random.nextInt(3)), 20, failed, null)),
-              List.of(caughtUp),
-              "m" + member));
+          ResultParts.step("add-member@+20s", "joined", 40.0 * member, 1)
+              .with(
+                  DisturbStep::impacts,
+                  List.of(impact(CONCLUSIONS.get(random.nextInt(3)), 20, failed, null)))
+              .with(DisturbStep::seen, List.of(caughtUp))
+              .with(DisturbStep::joined, "m" + member)
+              .build());
     }
     BenchResult result = result(Status.COMPLETE, List.of(), steps);
 
@@ -203,7 +203,7 @@ class DisturbQuestionsTest {
             .row(writes, List.of(samples.run(ResultSamples.put(3), 1, ownMs, 0)))
             .row(AuditedKeys.of(writes), List.of(samples.run(ResultSamples.put(3), 1, auditMs, 0)))
             .build()
-            .withDisturbance(new DisturbResult(List.of(), CLEAN));
+            .withDisturbance(new DisturbResult(List.of(), CLEAN, null, null));
 
     assertThat(Summary.of(result, List.of(Slo.parse("mean<100ms"))).objectives())
         .singleElement()
@@ -256,22 +256,20 @@ class DisturbQuestionsTest {
         elected
             ? List.of(new SeenChange(21, "elected", SeenChange.Kind.BECAME_LEADER, "m2"))
             : List.of();
-    return new DisturbStep(event + "@20s", event + " happened", null, 20, 1, List.of(impact), seen);
+    return ResultParts.step(event + "@20s", event + " happened", 20, 1)
+        .with(DisturbStep::impacts, List.of(impact))
+        .with(DisturbStep::seen, seen)
+        .build();
   }
 
   private static BenchResult result(
       Status status, List<String> overrides, List<DisturbStep> steps) {
     BenchResult sample = new ResultSamples().row(ResultSamples.put(3), 1, 1.6).build();
-    return new BenchResult(
-            sample.schemaVersion(),
-            sample.id(),
-            status,
-            sample.startedAt(),
-            sample.endedAt(),
-            new BenchResult.ProfileSource("failures", "", overrides),
-            sample.environment(),
-            sample.scenarios())
-        .withDisturbance(new DisturbResult(steps, CLEAN));
+    return RecordBuilder.copyOf(sample)
+        .with(BenchResult::status, status)
+        .with(BenchResult::profile, ResultParts.profile("failures", "", overrides))
+        .build()
+        .withDisturbance(new DisturbResult(steps, CLEAN, null, null));
   }
 
   /** The JSON's first sentence, after checking that it follows the summary's status word. */

@@ -10,8 +10,10 @@ import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.result.RequestImpact;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.WriteAudit;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.view.disturb.DisturbView;
@@ -23,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** The reports of a disturb result in each format. */
 class DisturbTextTest {
   private static final WriteAudit CLEAN =
-      new WriteAudit(1500, 12, 0, Map.of(), 0, List.of(), List.of("m1", "m2", "m3"));
+      new WriteAudit(1500, 12, 0, Map.of(), 0, List.of(), List.of("m1", "m2", "m3"), null);
 
   private static DisturbStep killed() {
     RequestImpact writes =
@@ -40,36 +42,30 @@ class DisturbTextTest {
             4.2,
             604.0,
             5.1,
-            2.0);
-    return new DisturbStep(
-        "kill-leader@20s",
-        "m1, the leader, was killed",
-        null,
-        20.04,
-        0.02,
-        List.of(writes),
-        List.of(new SeenChange(21.31, "m3 leads instead of m1")));
+            2.0,
+            null,
+            null,
+            null,
+            null,
+            null);
+    return ResultParts.step("kill-leader@20s", "m1, the leader, was killed", 20.04, 0.02)
+        .with(DisturbStep::impacts, List.of(writes))
+        .with(
+            DisturbStep::seen, List.of(new SeenChange(21.31, "m3 leads instead of m1", null, null)))
+        .build();
   }
 
   private static BenchResult result(WriteAudit audit, DisturbStep... steps) {
     BenchResult rows = new ResultSamples().row(ResultSamples.put(3), 1, 1.6).build();
-    return new BenchResult(
-        rows.schemaVersion(),
-        rows.id(),
-        rows.status(),
-        rows.startedAt(),
-        rows.endedAt(),
-        rows.profile(),
-        rows.environment(),
-        rows.scenarios(),
-        null,
-        new DisturbResult(List.of(steps), audit));
+    return RecordBuilder.copyOf(rows)
+        .with(BenchResult::disturbance, new DisturbResult(List.of(steps), audit, null, null))
+        .build();
   }
 
-  @SuppressWarnings("deprecation")
   private static String text(BenchResult result) throws IOException {
     StringBuilder out = new StringBuilder();
-    new DisturbText(DisturbAnswer.of(result).orElseThrow(), 80, false).write(out);
+    TerminalWriter.USUAL.writeSummary(
+        DisturbView.of(DisturbAnswer.of(result).orElseThrow(), false), out);
     return out.toString();
   }
 
@@ -118,7 +114,8 @@ class DisturbTextTest {
             Map.of("m2", 25L),
             0,
             List.of("write 40 is not at m2"),
-            List.of("m1", "m2"));
+            List.of("m1", "m2"),
+            null);
     BenchResult result = result(lost, killed());
 
     assertThat(DisturbAnswer.of(result).orElseThrow().standing()).isEqualTo(Standing.LOST);
@@ -131,8 +128,9 @@ class DisturbTextTest {
   @Test
   void saysWhatCouldNotBeDone() throws IOException {
     DisturbStep failed =
-        new DisturbStep(
-            "add-member@20s", "add-member", "unhealthy cluster", 20, 120, List.of(), List.of());
+        ResultParts.step("add-member@20s", "add-member", 20, 120)
+            .with(DisturbStep::failure, "unhealthy cluster")
+            .build();
 
     assertThat(text(result(CLEAN, failed)))
         .contains("PARTIAL", "add-member@20s failed: unhealthy cluster");

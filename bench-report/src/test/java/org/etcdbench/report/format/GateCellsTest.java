@@ -14,15 +14,21 @@ import org.etcdbench.report.gate.GatedFigure;
 import org.etcdbench.report.gate.GatedRow;
 import org.etcdbench.report.gate.RunsAdvice;
 import org.etcdbench.report.gate.Tolerances;
+import org.etcdbench.report.internal.view.gate.GateView;
+import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.RatioEstimate;
 import org.etcdbench.report.stats.RunScores;
+import org.etcdbench.report.summary.GateAnswer;
+import org.etcdbench.report.summary.Targets;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class GateCellsTest {
-  private static final GatedRow ROW = new GatedRow("put leader 1/1", "put leader 1/1 members=3");
+  private static final GatedRow ROW =
+      new GatedRow(
+          "put leader 1/1", "put leader 1/1 members=3", false, List.of(), List.of(), false, false);
 
   @Test
   void neverRoundsARatioOntoItsLimit() throws IOException {
@@ -65,10 +71,9 @@ class GateCellsTest {
             new RunScores("all", List.of(1.0), List.of(ratio)),
             0.04,
             0.05);
-    return new GatedFigure(candidate, p, verdict, "because", advice);
+    return new GatedFigure(candidate, p, verdict, "because", advice, null, null);
   }
 
-  @SuppressWarnings("deprecation")
   private static String text(GatedFigure figure) throws IOException {
     GateRules rules =
         new GateRules(List.of(Metrics.LATENCY_P99), Tolerances.parse(List.of()), 0.001);
@@ -81,9 +86,12 @@ class GateCellsTest {
             List.of(figure),
             List.of(new GatedErrors(ROW, 0, 0, 0.001)),
             null,
+            List.of(),
+            List.of("before"),
+            List.of(),
             List.of());
     StringBuilder text = new StringBuilder();
-    GateText.write(report, text);
+    TerminalWriter.PLAIN.writeFull(GateView.of(new GateAnswer(report, Targets.NONE, false)), text);
     return text.toString();
   }
 }

@@ -16,6 +16,10 @@ import org.etcdbench.report.gate.GateRefusal;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateRules;
 import org.etcdbench.report.gate.Tolerances;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.view.gate.GateView;
+import org.etcdbench.report.internal.write.MarkdownWriter;
+import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.summary.GateAnswer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,7 +74,6 @@ class GateFormatsTest {
         .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
   }
 
-  @SuppressWarnings("deprecation")
   static String writeRefused(String file) throws IOException {
     BenchResult result = now(4);
     GateRefusal refusal =
@@ -82,14 +85,13 @@ class GateFormatsTest {
             List.of("etcd_version: 3.5.21 against 3.6.4", "cpus: 2 against 8"));
     StringBuilder text = new StringBuilder();
     if (file.equals("gate.md")) {
-      GateMarkdown.write(refusal, text);
+      appendSection(GateView.of(refusal), refusal.profile(), text);
     } else {
       GateJUnit.write(refusal, result.startedAt(), text);
     }
     return text.toString();
   }
 
-  @SuppressWarnings("deprecation")
   static String write(int runs, String file) throws IOException {
     BenchResult result = now(runs);
     GateReport report =
@@ -102,15 +104,22 @@ class GateFormatsTest {
                     GateRules.DEFAULT_MAX_ERROR_RATE),
                 List.of())
             .judge();
+    GateAnswer answer = GateAnswer.of(report, result);
     StringBuilder text = new StringBuilder();
     switch (file) {
-      case "gate.json" -> GateJson.write(GateAnswer.of(report, result), text);
-      case "gate.md" -> GateMarkdown.write(report, text);
-      case "gate.xml" -> GateJUnit.write(GateAnswer.of(report, result), result.startedAt(), text);
-      case "gate-summary.txt" -> GateText.writeSummary(report, text);
-      default -> GateText.write(report, text);
+      case "gate.json" -> GateJson.write(answer, text);
+      case "gate.md" -> appendSection(GateView.of(answer), report.profile(), text);
+      case "gate.xml" -> GateJUnit.write(answer, result.startedAt(), text);
+      case "gate-summary.txt" -> TerminalWriter.USUAL.writeSummary(GateView.of(answer), text);
+      default -> TerminalWriter.PLAIN.writeFull(GateView.of(answer), text);
     }
     return text.toString();
+  }
+
+  private static void appendSection(Document document, String profile, StringBuilder text)
+      throws IOException {
+    MarkdownWriter.write(document.titled(GateView.sectionTitle(profile)), text);
+    text.append('\n');
   }
 
   private static BenchResult before(int runs) {

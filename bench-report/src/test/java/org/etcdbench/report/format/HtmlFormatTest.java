@@ -15,18 +15,20 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.SeriesColumn;
 import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.core.result.SeriesPoint;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -154,15 +156,11 @@ class HtmlFormatTest {
             .row(put, 2, 1.6, new Finding(Finding.Code.ERRORS, evil + " ]]> <!-- -->"))
             .build();
     BenchResult named =
-        new BenchResult(
-            result.schemaVersion(),
-            result.id(),
-            result.status(),
-            result.startedAt(),
-            result.endedAt(),
-            new ProfileSource(evil, "name: " + evil + "\n</pre>\n", List.of("x=" + evil)),
-            result.environment(),
-            result.scenarios());
+        RecordBuilder.copyOf(result)
+            .with(
+                BenchResult::profile,
+                ResultParts.profile(evil, "name: " + evil + "\n</pre>\n", List.of("x=" + evil)))
+            .build();
 
     StringBuilder text = new StringBuilder();
     ReportFormats.byName("html").titled(evil).write(named, text);
@@ -205,17 +203,11 @@ class HtmlFormatTest {
   private static Scenario put(int members, int clients, int valueBytes) {
     Scenario put = ResultSamples.put(members);
     Data data = put.data();
-    return new Scenario(
-        members,
-        put.driver(),
-        put.operation(),
-        null,
-        put.target(),
-        new ClosedLoad(clients, clients),
-        new Data(data.keySizeBytes(), valueBytes, data.keySpace(), data.keyOrder(), data.seed()),
-        put.warmup(),
-        put.measurement(),
-        put.timeout());
+    return ScenarioBuilder.copyOf(put)
+        .members(members)
+        .load(new ClosedLoad(clients, clients))
+        .data(RecordBuilder.copyOf(data).with(Data::valueSizeBytes, valueBytes).build())
+        .build();
   }
 
   @Test

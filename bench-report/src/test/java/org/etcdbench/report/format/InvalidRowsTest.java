@@ -7,6 +7,8 @@ import java.util.List;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.report.internal.view.summary.SummaryView;
+import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.summary.Standing;
 import org.etcdbench.report.summary.Summary;
 import org.junit.jupiter.api.Test;
@@ -31,10 +33,10 @@ class InvalidRowsTest {
   }
 
   @Test
-  @SuppressWarnings("deprecation")
   void anInvalidRowHasNoChangeInANarrowTerminal() throws IOException {
     StringBuilder text = new StringBuilder();
-    new TextSummary(Summary.of(SLOWER_AND_INVALID), 40, false).write(text);
+    new TerminalWriter(40, false)
+        .writeSummary(SummaryView.of(Summary.of(SLOWER_AND_INVALID)), text);
 
     assertThat(text.toString()).contains("invalid").doesNotContainPattern("-[45]\\d%");
   }

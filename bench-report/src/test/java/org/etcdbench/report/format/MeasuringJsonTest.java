@@ -9,10 +9,12 @@ import java.util.Optional;
 import org.etcdbench.core.api.JsonContract;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.gate.Gate;
 import org.etcdbench.report.gate.GateReport;
+import org.etcdbench.report.internal.scaleout.MembershipPlan;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.scaleout.Forecast;
 import org.etcdbench.report.scaleout.Forecaster;
@@ -127,7 +129,8 @@ class MeasuringJsonTest {
   @Test
   void aCheckedPredictionKeepsItsFields() throws IOException {
     BenchResult sizes = ResultStore.load(REFERENCE);
-    Forecast.Test test = Forecaster.predict(sizes, List.of(5), NewMembers.EQUAL).tests().get(0);
+    Forecast.Test test =
+        Forecaster.predict(sizes, MembershipPlan.of(List.of(5), NewMembers.EQUAL)).tests().get(0);
     PredictionCheck check =
         new PredictionCheck(
             "",
@@ -172,18 +175,7 @@ class MeasuringJsonTest {
 
   private static String saved(BenchResult result, String field, Path folder) throws IOException {
     try (ResultStore store = ResultStore.create(folder, result.startedAt(), "sample")) {
-      store.finish(
-          new BenchResult(
-              BenchResult.SCHEMA_VERSION,
-              store.id(),
-              result.status(),
-              result.startedAt(),
-              result.endedAt(),
-              result.profile(),
-              result.environment(),
-              result.scenarios(),
-              result.capacities(),
-              result.disturbance()));
+      store.finish(RecordBuilder.copyOf(result).with(BenchResult::id, store.id()).build());
       Path file = store.directory().resolve(ResultStore.RUN_JSON);
       return new ObjectMapper().readTree(file.toFile()).required(field).toString();
     }

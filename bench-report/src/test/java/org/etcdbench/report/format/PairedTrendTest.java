@@ -276,7 +276,7 @@ class PairedTrendTest {
     StringBuilder csv = new StringBuilder();
     files.writeCsv(csv);
 
-    assertThat(files.results()).isEqualTo(3);
+    assertThat(csv).hasLineCount(1 + 3);
     assertThat(files.leftOut()).isZero();
     assertThat(csv).contains("_cpu_ratio,").containsPattern("0\\.1\\.0,(1\\.9|2\\.0)");
   }
@@ -286,9 +286,9 @@ class PairedTrendTest {
     Trend trend =
         trend(new PairSamples().add(4, 1.1).reference("abcdef1", 1.1).add(8, 1.1).add(6, 1.155));
     StringBuilder full = new StringBuilder();
-    TerminalWriter.USUAL.writeFull(TrendView.of(trend), full);
+    TerminalWriter.USUAL.writeFull(TrendView.of(trend, List.of()), full);
     StringBuilder page = new StringBuilder();
-    HtmlWriter.write(TrendView.of(trend), "{}", "etcd-bench", page);
+    HtmlWriter.write(TrendView.of(trend, List.of()), "{}", "etcd-bench", page);
 
     Resources.assertIsGolden(summary(trend), "trend-pairs-summary.txt");
     Resources.assertIsGolden(full.toString(), "trend-pairs.txt");
@@ -305,7 +305,7 @@ class PairedTrendTest {
 
   private static String summary(Trend trend) throws IOException {
     StringBuilder text = new StringBuilder();
-    TerminalWriter.USUAL.writeSummary(TrendView.of(trend), text);
+    TerminalWriter.USUAL.writeSummary(TrendView.of(trend, List.of()), text);
     return text.toString();
   }
 
@@ -315,7 +315,7 @@ class PairedTrendTest {
 
   private static JsonNode json(Trend trend) throws IOException {
     StringBuilder text = new StringBuilder();
-    TrendJson.write(trend, text);
+    TrendJson.write(trend, List.of(), text);
     return new ObjectMapper().readTree(text.toString());
   }
 }

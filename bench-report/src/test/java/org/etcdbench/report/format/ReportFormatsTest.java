@@ -18,10 +18,12 @@ import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.OpenSamples;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.report.imported.ImportedSamples;
 import org.etcdbench.report.metric.Metrics;
 import org.junit.jupiter.api.AfterEach;
@@ -194,22 +196,12 @@ public class ReportFormatsTest {
 
   private static Environment ofTwoDrivers() {
     Environment one = ResultSamples.environment("3.6.4");
-    return new Environment(
-        one.toolVersion(),
-        "lean,jetcd",
-        "lean: netty 4.2.17, epoll; jetcd: jetcd 0.8.7, grpc-java 1.84.0",
-        one.cluster(),
-        one.etcdVersion(),
-        one.etcdOrigin(),
-        one.osName(),
-        one.osVersion(),
-        one.arch(),
-        one.cpuModel(),
-        one.cpus(),
-        one.memoryBytes(),
-        one.jvm(),
-        one.jvmArgs(),
-        one.dataFileSystem());
+    return RecordBuilder.copyOf(one)
+        .with(Environment::driver, "lean,jetcd")
+        .with(
+            Environment::driverDetail,
+            "lean: netty 4.2.17, epoll; jetcd: jetcd 0.8.7, grpc-java 1.84.0")
+        .build();
   }
 
   /** A rate sweep in unsorted order, plus one test with Poisson arrivals. */
@@ -230,17 +222,7 @@ public class ReportFormatsTest {
 
   private static Scenario closed(DriverKind driver) {
     Scenario put = ResultSamples.put(3);
-    return new Scenario(
-        3,
-        driver,
-        put.operation(),
-        null,
-        put.target(),
-        put.load(),
-        put.data(),
-        put.warmup(),
-        put.measurement(),
-        put.timeout());
+    return ScenarioBuilder.copyOf(put).members(3).driver(driver).build();
   }
 
   private static List<RunResult> withGenerator(
@@ -257,15 +239,11 @@ public class ReportFormatsTest {
   }
 
   private static IterationResult withGenerator(IterationResult iteration) {
-    return new IterationResult(
-        iteration.kind(),
-        iteration.index(),
-        iteration.startedAt(),
-        iteration.windowNs(),
-        iteration.outcomes(),
-        iteration.errorTexts(),
-        0,
-        OpenSamples.generator(iteration.windowNs(), iteration.requests(), null));
+    return RecordBuilder.copyOf(iteration)
+        .with(
+            IterationResult::generator,
+            OpenSamples.generator(iteration.windowNs(), iteration.requests(), null))
+        .build();
   }
 
   /** Edge cases: a single run, no runs, no successes, too few requests and an election. */

@@ -13,6 +13,7 @@ import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.report.internal.view.summary.SummaryView;
 import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.summary.Figures;
 import org.etcdbench.report.summary.Summary;
@@ -88,10 +89,9 @@ class SummaryLayoutTest {
     return Summary.of(samples.build());
   }
 
-  @SuppressWarnings("deprecation")
   private static List<String> lines(Summary summary) throws IOException {
     StringBuilder text = new StringBuilder();
-    new TextSummary(summary, 80, false).write(text);
+    TerminalWriter.USUAL.writeSummary(SummaryView.of(summary), text);
     return text.toString().lines().toList();
   }
 }

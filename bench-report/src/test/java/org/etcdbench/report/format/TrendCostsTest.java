@@ -8,6 +8,8 @@ import java.util.Map;
 import org.etcdbench.core.result.MemberCosts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScenarioSummary;
+import org.etcdbench.report.internal.view.trend.TrendView;
+import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.trend.Nights;
 import org.etcdbench.report.trend.Trend;
 import org.etcdbench.report.trend.TrendMetric;
@@ -21,12 +23,10 @@ class TrendCostsTest {
   private final Nights nights = new Nights(0);
 
   @Test
-  @SuppressWarnings("deprecation")
   void reportsMoreCpuTimeAndMemoryAtTheSameThroughput() throws IOException {
     addTenNights(200, 100, 100);
     addTenNights(240, 150, 100);
-    StringBuilder page = new StringBuilder();
-    TrendHtml.write(trend(), page);
+    String page = TrendFormatsTest.page(trend());
 
     assertThat(summary(trend()))
         .startsWith("WORSE")
@@ -54,7 +54,7 @@ class TrendCostsTest {
 
     assertThat(summary(trend()))
         .contains("2 points where cpu was not measured", "2 points where memory was not measured");
-    assertThat(new OtavaFiles(trend()).results()).isEqualTo(12);
+    assertThat(new OtavaFiles(trend()).leftOut()).isZero();
   }
 
   @Test
@@ -104,10 +104,9 @@ class TrendCostsTest {
     return Trend.of(nights.results(), TrendSettings.defaults());
   }
 
-  @SuppressWarnings("deprecation")
   private static String summary(Trend trend) throws IOException {
     StringBuilder out = new StringBuilder();
-    new TrendText(trend).writeSummary(out);
+    TerminalWriter.USUAL.writeSummary(TrendView.of(trend, List.of()), out);
     return out.toString().replaceAll("\\s+", " ");
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.StringReader;
+import java.util.List;
 import java.util.Locale;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.etcdbench.core.result.Finding;
@@ -12,6 +13,9 @@ import org.etcdbench.core.result.ScenarioSummary;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.format.terminal.Sparkline;
+import org.etcdbench.report.internal.view.trend.TrendView;
+import org.etcdbench.report.internal.write.HtmlWriter;
+import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.trend.Nights;
 import org.etcdbench.report.trend.Trend;
 import org.etcdbench.report.trend.TrendSettings;
@@ -139,7 +143,7 @@ class TrendFormatsTest {
   void leavesResultsOutForOtavaThatLackAValue() throws IOException {
     OtavaFiles files = new OtavaFiles(sample());
 
-    assertThat(files.results()).isEqualTo(29);
+    assertThat(csv(sample())).hasLineCount(1 + 29);
     assertThat(files.leftOut()).isEqualTo(1);
     assertThat(csv(sample())).doesNotContain("20260113T").contains("20260114T");
   }
@@ -151,30 +155,33 @@ class TrendFormatsTest {
     assertThat(Sparkline.of(new double[0], 40)).isEmpty();
   }
 
-  @SuppressWarnings("deprecation")
   private static String text(Trend trend) throws IOException {
     StringBuilder out = new StringBuilder();
-    new TrendText(trend).write(out);
+    TerminalWriter.PLAIN.writeFull(TrendView.of(trend, List.of()), out);
     return out.toString();
   }
 
-  @SuppressWarnings("deprecation")
   private static String summary(Trend trend) throws IOException {
     StringBuilder out = new StringBuilder();
-    new TrendText(trend).writeSummary(out);
+    TerminalWriter.USUAL.writeSummary(TrendView.of(trend, List.of()), out);
     return out.toString();
   }
 
-  @SuppressWarnings("deprecation")
-  private static String page(Trend trend) throws IOException {
+  static String page(Trend trend) throws IOException {
     StringBuilder out = new StringBuilder();
-    TrendHtml.write(trend, out);
+    StringBuilder json = new StringBuilder();
+    TrendJson.write(trend, List.of(), json);
+    HtmlWriter.write(
+        TrendView.of(trend, List.of()).titled(TrendView.pageTitle(trend)),
+        json.toString(),
+        "etcd-bench",
+        out);
     return out.toString();
   }
 
   private static String json(Trend trend) throws IOException {
     StringBuilder out = new StringBuilder();
-    TrendJson.write(trend, out);
+    TrendJson.write(trend, List.of(), out);
     return out.toString();
   }
 

@@ -86,24 +86,24 @@ class TrendHeadlineTest {
     LatencySummary latency =
         new LatencySummary(count, count * medianNs, tailNs, medianNs, medianNs, tailNs, tailNs);
     return new ScenarioSummary(
-        FIXED_RATE, figures[0], count, 0, latency, latency, null, new Verdict(List.of()));
+        FIXED_RATE, figures[0], count, 0, latency, latency, null, new Verdict(List.of()), null);
   }
 
   private static JsonNode json(Trend trend) throws IOException {
     StringBuilder out = new StringBuilder();
-    TrendJson.write(trend, out);
+    TrendJson.write(trend, List.of(), out);
     return new ObjectMapper().readTree(out.toString());
   }
 
   private static String summary(Trend trend) throws IOException {
     StringBuilder out = new StringBuilder();
-    TerminalWriter.USUAL.writeSummary(TrendView.of(trend), out);
+    TerminalWriter.USUAL.writeSummary(TrendView.of(trend, List.of()), out);
     return out.toString();
   }
 
   private static String firstChart(Trend trend) throws IOException {
     StringBuilder out = new StringBuilder();
-    HtmlWriter.write(TrendView.of(trend), "{}", "etcd-bench", out);
+    HtmlWriter.write(TrendView.of(trend, List.of()), "{}", "etcd-bench", out);
     int start = out.indexOf("<svg", out.indexOf("<main"));
     return out.substring(start, out.indexOf("</svg>", start));
   }

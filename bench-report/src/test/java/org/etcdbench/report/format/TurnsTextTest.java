@@ -13,8 +13,12 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.gate.Gate;
 import org.etcdbench.report.gate.GateRules;
 import org.etcdbench.report.gate.Tolerances;
+import org.etcdbench.report.internal.view.summary.InterleavedView;
+import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.summary.CommandSamples;
+import org.etcdbench.report.summary.GateAnswer;
 import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.Targets;
 import org.junit.jupiter.api.Test;
 
 class TurnsTextTest {
@@ -61,16 +65,16 @@ class TurnsTextTest {
     return CommandSamples.as(result.id() + "-" + version, result.status(), result);
   }
 
-  @SuppressWarnings("deprecation")
   private static String text(BenchResult base, BenchResult other) throws IOException {
     List<BenchResult> pair = List.of(base, other);
     Gate gate = new Gate(base, other, RULES, List.of());
     StringBuilder text = new StringBuilder();
-    new TurnsText(
+    InterleavedView view =
+        new InterleavedView(
             Summary.of(Comparison.by(new ComparedKey.OfResult(), pair), pair),
-            gate.judgeUsableTests(),
-            gate.invalid().isEmpty())
-        .write(80, false, text);
+            gate.judgeUsableTests().map(report -> new GateAnswer(report, Targets.NONE, false)),
+            gate.invalid().isEmpty());
+    TerminalWriter.USUAL.writeSummary(view.document(), text);
     return text.toString();
   }
 }

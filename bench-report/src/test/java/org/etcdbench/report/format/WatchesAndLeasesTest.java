@@ -14,6 +14,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.LeaseAudit;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.StorageRun;
 import org.etcdbench.core.result.WatchLag;
@@ -32,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Lagging watches and audited leases in each format. */
 class WatchesAndLeasesTest {
   private static final WriteAudit CLEAN =
-      new WriteAudit(1500, 0, 0, Map.of(), 0, List.of(), List.of("m1"));
+      new WriteAudit(1500, 0, 0, Map.of(), 0, List.of(), List.of("m1"), null);
   private static final LeaseAudit.Expiry NOT_RENEWED =
       new LeaseAudit.Expiry("m1", 1, 30, 11, false);
   private static final LeaseAudit.Expiry LOST = new LeaseAudit.Expiry("m2", 1, 31, 0.5, true);
@@ -51,14 +52,8 @@ class WatchesAndLeasesTest {
         IntStream.range(0, runs)
             .mapToObj(
                 i ->
-                    new DisturbStep(
-                            "lagging-watch=215000@20s",
-                            "watched",
-                            null,
-                            20,
-                            64,
-                            List.of(),
-                            List.of())
+                    ResultParts.step("lagging-watch=215000@20s", "watched", 20, 64)
+                        .build()
                         .inRun(i + 1)
                         .with(
                             new WatchLag(
@@ -176,7 +171,7 @@ class WatchesAndLeasesTest {
       })
   void onlyALongStallOfTheLeaderTestsLeases(
       @Nullable Double leaderSeconds, String what, boolean tested) throws IOException {
-    DisturbStep stall = new DisturbStep("stall=11s", what, null, 20, 11, List.of(), List.of());
+    DisturbStep stall = ResultParts.step("stall=11s", what, 20, 11).build();
     LeaseAudit audit = new LeaseAudit(8, 11, 3, 280, 0, List.of(), leaderSeconds, null, null);
 
     JsonNode json =

@@ -29,7 +29,15 @@ final class Candidates {
   static Candidate of(
       Metric metric, RatioEstimate estimate, RunScores scores, double cv, double tolerance) {
     Difference difference = new Difference(metric, 1, estimate.ratio(), estimate, "");
-    GatedRow row = new GatedRow("put leader 1/1", "put leader 1/1 members=3");
+    GatedRow row =
+        new GatedRow(
+            "put leader 1/1",
+            "put leader 1/1 members=3",
+            false,
+            List.of(),
+            List.of(),
+            false,
+            false);
     return new Candidate(row, difference, estimate, scores, cv, tolerance);
   }
 }

@@ -14,15 +14,19 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
-import org.etcdbench.report.format.TurnsText;
 import org.etcdbench.report.internal.view.gate.ExplanationText;
+import org.etcdbench.report.internal.view.summary.InterleavedView;
+import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.metric.CostSamples;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.summary.GateAnswer;
 import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.Targets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -172,26 +176,23 @@ class CostGateTest {
 
   private static BenchResult night(BenchResult result, int night) {
     Duration later = Duration.ofDays(night);
-    return new BenchResult(
-        result.schemaVersion(),
-        "night-" + night,
-        result.status(),
-        result.startedAt().plus(later),
-        result.endedAt().plus(later),
-        result.profile(),
-        result.environment(),
-        result.scenarios());
+    return RecordBuilder.copyOf(result)
+        .with(BenchResult::id, "night-" + night)
+        .with(BenchResult::startedAt, result.startedAt().plus(later))
+        .with(BenchResult::endedAt, result.endedAt().plus(later))
+        .build();
   }
 
   @Test
-  @SuppressWarnings("deprecation")
   void aFailureAndItsReasonsComeBeforeTheThroughput() throws IOException {
     List<BenchResult> pair = List.of(OLD, night(new CostSamples(1, 2, 1, 1).result(2), 0));
     GateReport report = new Gate(pair.get(0), pair.get(1), RULES, List.of()).judge();
     Summary summary = Summary.of(Comparison.by(new ComparedKey.OfResult(), pair), pair);
     StringBuilder text = new StringBuilder();
 
-    new TurnsText(summary, Optional.of(report), true).write(80, false, text);
+    GateAnswer answer = new GateAnswer(report, Targets.NONE, false);
+    TerminalWriter.USUAL.writeSummary(
+        new InterleavedView(summary, Optional.of(answer), true).document(), text);
 
     assertThat(text).containsSubsequence("REGRESSION", "memory.resident", "heap", "requests/s");
     assertThat(text.toString().lines()).allMatch(line -> line.length() <= 80);

@@ -15,11 +15,15 @@ import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.compare.RowPattern;
-import org.etcdbench.report.format.GateText;
+import org.etcdbench.report.internal.view.gate.GateView;
+import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.summary.GateAnswer;
+import org.etcdbench.report.summary.Targets;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -107,17 +111,11 @@ class GateTest {
   private static BenchResult imported(@Nullable Long requests, @Nullable Long errors) {
     ImportedFigures figures =
         new ImportedFigures(1, 625.0, requests, errors, 1.6e6, null, null, Map.of(990, 4e6), 0);
-    ImportedRow row = new ImportedRow("table.md, line 3", Set.of(), figures);
+    ImportedRow row = new ImportedRow("table.md, line 3", Set.of(), figures, null, null);
     BenchResult ours = new ResultSamples().build();
-    return new BenchResult(
-        ours.schemaVersion(),
-        ours.id(),
-        ours.status(),
-        ours.startedAt(),
-        ours.endedAt(),
-        ours.profile(),
-        ours.environment(),
-        List.of(ScenarioResult.of(PUT, row, new Verdict(List.of()))));
+    return RecordBuilder.copyOf(ours)
+        .with(BenchResult::scenarios, List.of(ScenarioResult.of(PUT, row, new Verdict(List.of()))))
+        .build();
   }
 
   @Test
@@ -151,7 +149,6 @@ class GateTest {
   }
 
   @Test
-  @SuppressWarnings("deprecation")
   void checksTheOtherMetricsOfATestThatIsTooShortForAPercentile() throws IOException {
     GateRules rules =
         new GateRules(
@@ -165,18 +162,19 @@ class GateTest {
     assertThat(gate.judge().figures())
         .extracting(figure -> figure.candidate().difference().metric(), GatedFigure::verdict)
         .containsExactly(tuple(Metrics.QPS, GateVerdict.REGRESSION));
-    GateText.writeSummary(gate.judge(), text);
+    TerminalWriter.USUAL.writeSummary(
+        GateView.of(new GateAnswer(gate.judge(), Targets.NONE, false)), text);
     assertThat(text).contains("Not checked (too few requests in a run): latency.p99.9 of 1 test.");
   }
 
   @Test
-  @SuppressWarnings("deprecation")
   void marksLatenciesThatWereThrottled() throws IOException {
     Finding quota = new Finding(Finding.Code.THROTTLED_LATENCY, "each member had a quota");
     BenchResult throttled = new ResultSamples().row(PUT, 5, 1.6, quota).build();
     StringBuilder text = new StringBuilder();
 
-    GateText.write(gate(throttled, throttled).judge(), text);
+    GateReport report = gate(throttled, throttled).judge();
+    TerminalWriter.PLAIN.writeFull(GateView.of(new GateAnswer(report, Targets.NONE, false)), text);
 
     assertThat(text)
         .contains("latency.p99*", "Latencies marked * include pauses")

@@ -15,6 +15,7 @@ import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.tier.QuickSystemTest;
@@ -219,22 +220,7 @@ class ResultGateTest {
 
   private static Environment withToolVersion(String version) {
     Environment like = ResultSamples.environment("3.6.4");
-    return new Environment(
-        version,
-        like.driver(),
-        like.driverDetail(),
-        like.cluster(),
-        like.etcdVersion(),
-        like.etcdOrigin(),
-        like.osName(),
-        like.osVersion(),
-        like.arch(),
-        like.cpuModel(),
-        like.cpus(),
-        like.memoryBytes(),
-        like.jvm(),
-        like.jvmArgs(),
-        like.dataFileSystem());
+    return RecordBuilder.copyOf(like).with(Environment::toolVersion, version).build();
   }
 
   /** A result whose runs have 500 requests instead of 1,500. */
@@ -283,14 +269,10 @@ class ResultGateTest {
 
   private static BenchResult night(int number, BenchResult result) {
     Instant began = FIRST.plus(Duration.ofDays(number));
-    return new BenchResult(
-        result.schemaVersion(),
-        "night-" + number,
-        result.status(),
-        began,
-        began.plusSeconds(3600),
-        result.profile(),
-        result.environment(),
-        result.scenarios());
+    return RecordBuilder.copyOf(result)
+        .with(BenchResult::id, "night-" + number)
+        .with(BenchResult::startedAt, began)
+        .with(BenchResult::endedAt, began.plusSeconds(3600))
+        .build();
   }
 }

@@ -17,10 +17,11 @@ import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
-import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.report.format.Resources;
@@ -84,17 +85,10 @@ class SideBySideGateTest {
     Instant from = run.startedAt();
     MemberMetrics member =
         new MemberMetrics("m1", "", from, from.plusSeconds(1), 2, 0, null, false, metrics);
-    return new RunResult(
-        run.run(),
-        run.position(),
-        from,
-        "",
-        run.pinned(),
-        run.before(),
-        run.after(),
-        run.iterations(),
-        new Observations(List.of(member), List.of(), null, null, null),
-        run.findings());
+    return RecordBuilder.copyOf(run)
+        .with(RunResult::startedAt, from)
+        .with(RunResult::observed, ResultParts.observations(List.of(member)).build())
+        .build();
   }
 
   private static GateRules rules(String... tolerances) {
@@ -249,8 +243,9 @@ class SideBySideGateTest {
   private ScenarioResult withOthers(Build build, double busyPct) {
     ScenarioResult row = result(build).scenarios().get(1);
     Cause cause =
-        new Cause(Cause.Kind.NONE, List.of(), "", "", Map.of(Indicator.OTHERS_BUSY_PCT, busyPct));
-    return new ScenarioResult(row.scenario(), row.runs(), row.verdict(), cause);
+        ResultParts.cause(
+            Cause.Kind.NONE, List.of(), "", "", Map.of(Indicator.OTHERS_BUSY_PCT, busyPct));
+    return RecordBuilder.copyOf(row).with(ScenarioResult::cause, cause).build();
   }
 
   @Test

@@ -159,17 +159,29 @@ class SuspicionRatesTest {
     for (int i = 0; i < histories.size(); i++) {
       Candidate candidate = candidate(histories.get(i), predictions.get(i), tonight.get(i));
       Decision decision = Decision.on(candidate, together.adjustedP(i), "");
-      figures.add(new GatedFigure(candidate, together.adjustedP(i), decision.verdict(), "", null));
+      figures.add(
+          new GatedFigure(
+              candidate, together.adjustedP(i), decision.verdict(), "", null, null, null));
     }
     return new GateReport(
-        "earlier", "tonight", "cluster-size", RULES, figures, List.of(), null, List.of());
+        "earlier",
+        "tonight",
+        "cluster-size",
+        RULES,
+        figures,
+        List.of(),
+        null,
+        List.of(),
+        List.of("earlier"),
+        List.of(),
+        List.of());
   }
 
   private static Candidate candidate(
       MetricHistory history, Prediction prediction, Observation tonight) {
     Level level = history.level();
     return new Candidate(
-        new GatedRow("test", "test"),
+        new GatedRow("test", "test", false, List.of(), List.of(), false, false),
         new Difference(
             history.rules().metric(), level.value(), tonight.value(), prediction.estimate(), ""),
         prediction.estimate(),

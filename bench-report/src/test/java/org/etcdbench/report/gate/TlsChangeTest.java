@@ -39,11 +39,11 @@ class TlsChangeTest {
   }
 
   private static BenchResult result(boolean tls, String provider) {
-    ClusterKind kind = new ClusterKind(ClusterKind.Site.LOCAL, tls, false);
+    ClusterKind kind = new ClusterKind(ClusterKind.Site.LOCAL, tls, false, null);
     Environment environment =
         new Environment(
             "1", "lean", "", "", "", "", "", "", "", "", 2, 0, "", List.of(), "", null, null, null,
-            kind, null, null, null, provider);
+            kind, null, null, null, provider, null, null, null, null, null);
     return new ResultSamples().environment(environment).row(ResultSamples.put(3), 5, 2).build();
   }
 }

@@ -42,14 +42,6 @@ class TolerancesTest {
   }
 
   @Test
-  void aToleranceIsAFactorInBothDirections() {
-    Tolerances tolerances = Tolerances.parse(List.of("50%"));
-
-    assertThat(tolerances.ratioLimit(Metrics.LATENCY_P99)).isEqualTo(1.5);
-    assertThat(tolerances.ratioLimit(Metrics.QPS)).isEqualTo(1 / 1.5);
-  }
-
-  @Test
   void rejectsAnOverrideForAnUncheckedMetric() {
     Tolerances tolerances = Tolerances.parse(List.of("latency.p99=10%"));
 

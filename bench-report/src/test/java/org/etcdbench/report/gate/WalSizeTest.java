@@ -7,10 +7,12 @@ import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.metric.CostSamples;
 import org.etcdbench.report.metric.Metrics;
@@ -45,23 +47,23 @@ class WalSizeTest {
     ClusterSnapshot members =
         ClusterSnapshot.of(
             List.of(
-                new MemberStatus("m1", "", "1", version, true, false, 1, 1, 1, 1, 1, List.of())));
+                ResultParts.member("m1", "", "1")
+                    .with(MemberStatus::version, version)
+                    .with(MemberStatus::leader, true)
+                    .with(MemberStatus::raftTerm, 1)
+                    .with(MemberStatus::raftIndex, 1)
+                    .with(MemberStatus::raftAppliedIndex, 1)
+                    .build()));
     ScenarioResult row = CostSamples.USUAL.result(1).scenarios().get(0);
     List<RunResult> runs =
         row.runs().stream()
             .map(
                 run ->
-                    new RunResult(
-                        run.run(),
-                        run.position(),
-                        run.startedAt(),
-                        "",
-                        run.pinned(),
-                        members,
-                        members,
-                        run.iterations(),
-                        run.observations().orElseThrow(),
-                        run.findings()))
+                    RecordBuilder.copyOf(run)
+                        .with(RunResult::before, members)
+                        .with(RunResult::after, members)
+                        .with(RunResult::observed, run.observations().orElseThrow())
+                        .build())
             .toList();
     return new ResultSamples()
         .environment(ResultSamples.environment(version))

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
@@ -25,7 +26,9 @@ final class Fixtures {
   }
 
   static ImportedFile read(String name, String content, String... settings) throws ImportException {
-    return new Importer(GivenKeys.parse(List.of(settings)), null).read(name, content);
+    return new Importer(GivenKeys.parse(List.of(settings)), null)
+        .read(List.of(Map.entry(name, content)))
+        .get(0);
   }
 
   static ImportedFile fixture(String name, String... settings) throws ImportException {

@@ -2,6 +2,7 @@ package org.etcdbench.report.imported;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.etcdbench.core.result.BenchResult;
 
 /** Synthetic imported results for tests. */
@@ -33,7 +34,8 @@ public final class ImportedSamples {
     List<String> said = List.of(settings);
     GivenKeys given = GivenKeys.parse(said);
     try {
-      ImportedFile file = new Importer(given, null).read("kept-by-hand.md", content);
+      ImportedFile file =
+          new Importer(given, null).read(List.of(Map.entry("kept-by-hand.md", content))).get(0);
       return ImportedResult.of(
           "20260131T120000Z-kept-by-hand",
           Instant.parse("2026-01-31T12:00:00Z"),

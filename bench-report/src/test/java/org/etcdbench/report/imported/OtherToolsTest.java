@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.metric.Metrics;
@@ -19,7 +20,10 @@ class OtherToolsTest {
   }
 
   private static List<ScenarioResult> rows(String text) throws ImportException {
-    return new Importer(GivenKeys.parse(List.of("members=1")), null).read("f", text).rows();
+    return new Importer(GivenKeys.parse(List.of("members=1")), null)
+        .read(List.of(Map.entry("f", text)))
+        .get(0)
+        .rows();
   }
 
   @Test

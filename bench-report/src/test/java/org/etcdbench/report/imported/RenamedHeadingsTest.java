@@ -78,7 +78,10 @@ class RenamedHeadingsTest {
   }
 
   private static ImportedFile read(String table, List<String> meanings) throws ImportException {
-    return new Importer(GivenKeys.parse(List.of()), null).withMeanings(meanings).read("t", table);
+    return new Importer(GivenKeys.parse(List.of()), null)
+        .withMeanings(meanings)
+        .read(List.of(Map.entry("t", table)))
+        .get(0);
   }
 
   /** Builds every combination of a few settings, with random figures. */

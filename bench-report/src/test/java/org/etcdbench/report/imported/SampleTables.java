@@ -2,6 +2,7 @@ package org.etcdbench.report.imported;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.ImportedFigures;
@@ -37,7 +38,8 @@ final class SampleTables {
     }
     return new Importer(GivenKeys.parse(settings), null)
         .withMeanings(meanings)
-        .read("t", markdown(table));
+        .read(List.of(Map.entry("t", markdown(table))))
+        .get(0);
   }
 
   static String said(ImportedFile file) {

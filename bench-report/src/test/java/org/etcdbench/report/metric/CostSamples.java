@@ -9,9 +9,10 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
-import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Scenario;
 
@@ -82,17 +83,10 @@ public record CostSamples(double cpu, double memory, double writeLatency, double
     Instant from = run.startedAt();
     MemberMetrics member =
         new MemberMetrics("m1", "", from, from.plusSeconds(1), 2, 0, null, false, metrics);
-    return new RunResult(
-        run.run(),
-        run.position(),
-        from,
-        "",
-        run.pinned(),
-        run.before(),
-        run.after(),
-        run.iterations(),
-        new Observations(List.of(member), List.of(), null, null, null),
-        run.findings());
+    return RecordBuilder.copyOf(run)
+        .with(RunResult::startedAt, from)
+        .with(RunResult::observed, ResultParts.observations(List.of(member)).build())
+        .build();
   }
 
   private static MetricReading.Gauge gauge(double first, double last) {

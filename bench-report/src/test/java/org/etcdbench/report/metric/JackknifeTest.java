@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
@@ -27,7 +28,7 @@ class JackknifeTest {
         IntStream.rangeClosed(1, count)
             .mapToObj(run -> samples.run(PUT, run, 1 + random.nextInt(9), random.nextInt(400)))
             .toList();
-    return new ScenarioResult(PUT, runs, new Verdict(List.of()));
+    return ResultParts.row(PUT, runs, new Verdict(List.of()));
   }
 
   private static void requireTheDefinition(Metric metric, ScenarioResult row) {
@@ -62,7 +63,16 @@ class JackknifeTest {
     WeightedMean counting =
         new WeightedMean(
             measured -> visited.addAndGet((int) (measured.okCount() / 1500)), any -> 1);
-    Metric metric = new Metric("rate", Metric.Unit.OPS_PER_SEC, Metric.Better.HIGHER, 0, counting);
+    Metric metric =
+        new Metric(
+            "rate",
+            Metric.Unit.OPS_PER_SEC,
+            Metric.Better.HIGHER,
+            0,
+            counting,
+            "rate",
+            Metric.Aggregation.MEAN,
+            null);
     ScenarioResult row = new ResultSamples().row(PUT, 40, 2).build().scenarios().get(0);
 
     Jackknife.pseudoValues(metric, row);

@@ -10,12 +10,13 @@ import java.util.List;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.OpenSamples;
 import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.ScenarioSummary;
-import org.etcdbench.core.result.ScheduleResult;
 import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.trend.TrendMetric;
@@ -59,7 +60,7 @@ class MetricsTest {
   void meansTheSameInAnIterationARunAndAScenario() {
     IterationResult iteration = withAFailure(new OpenSamples().overloaded(1, 1000, 2));
     RunResult run = new ResultSamples().run(1, List.of(iteration));
-    ScenarioResult row = new ScenarioResult(PUT, List.of(run), new Verdict(List.of()));
+    ScenarioResult row = ResultParts.row(PUT, List.of(run), new Verdict(List.of()));
 
     for (Metric metric : Metrics.all()) {
       double value = metric.of(Measured.of(iteration));
@@ -99,7 +100,7 @@ class MetricsTest {
     ResultSamples samples = new ResultSamples();
     RunResult run = samples.run(PUT, 1, 1.6, 0);
     ScenarioResult row =
-        new ScenarioResult(PUT, List.of(run, samples.run(2, List.of())), new Verdict(List.of()));
+        ResultParts.row(PUT, List.of(run, samples.run(2, List.of())), new Verdict(List.of()));
 
     assertThat(Metrics.QPS.overRuns(row).size()).isEqualTo(1);
     assertThat(Metrics.QPS.overRuns(row).mean()).isEqualTo(run.okPerSec());
@@ -142,7 +143,7 @@ class MetricsTest {
       int rate = (int) perSec[i];
       runs.add(samples.run(i + 1, List.of(open.onTime(1, rate, (int) seconds[i]))));
     }
-    return new ScenarioResult(PUT, runs, new Verdict(List.of()));
+    return ResultParts.row(PUT, runs, new Verdict(List.of()));
   }
 
   @Test
@@ -196,30 +197,25 @@ class MetricsTest {
     RunResult one = samples.run(1, List.of(open.onTime(1, 100, 1), open.onTime(2, 300, 1)));
     RunResult two = samples.run(2, List.of(open.onTime(1, 100, 1), open.overloaded(2, 500, 1)));
     ScenarioResult row =
-        new ScenarioResult(OpenSamples.phases(), List.of(one, two), new Verdict(List.of()));
+        ResultParts.row(OpenSamples.phases(), List.of(one, two), new Verdict(List.of()));
 
     Measured second = Measured.ofPhase(row, 2);
 
     assertThat(second.okCount()).isEqualTo(800);
     assertThat(second.offeredPerSec()).isEqualTo(400);
-    assertThat(second.schedule()).contains(new ScheduleResult(800, 750, 62, 62, 250, 350));
+    assertThat(second.schedule()).contains(ResultParts.schedule(800, 750, 62, 62, 250, 350));
     assertThat(Measured.ofPhase(row, 1).schedule())
-        .contains(new ScheduleResult(200, 200, 0, 0, 0, 1));
+        .contains(ResultParts.schedule(200, 200, 0, 0, 0, 1));
   }
 
   private static IterationResult withAFailure(IterationResult iteration) {
     List<OutcomeResult> outcomes = new ArrayList<>(iteration.outcomes());
     outcomes.addAll(
         iteration(1).outcomes().stream().filter(o -> o.outcome() == Outcome.TIMEOUT).toList());
-    return new IterationResult(
-        iteration.kind(),
-        iteration.index(),
-        iteration.startedAt(),
-        iteration.windowNs(),
-        outcomes,
-        iteration.errorTexts(),
-        0,
-        iteration.recordedGenerator().orElseThrow());
+    return RecordBuilder.copyOf(iteration)
+        .with(IterationResult::outcomes, outcomes)
+        .with(IterationResult::generator, iteration.recordedGenerator().orElseThrow())
+        .build();
   }
 
   private static IterationResult iteration(int timeouts) {

@@ -3,14 +3,12 @@ package org.etcdbench.report.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.LongStream;
 import org.HdrHistogram.Histogram;
-import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.scenario.Outcome;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,14 +60,8 @@ class PercentileTest {
     Latency latency =
         Latency.of(histogram, LongStream.of(times).sum(), times[0], times[requests - 1]);
     return Measured.of(
-        new IterationResult(
-            IterationResult.Kind.MEASUREMENT,
-            1,
-            Instant.EPOCH,
-            latency.sumNs(),
-            List.of(new OutcomeResult(Outcome.OK, latency, latency, null)),
-            Map.of(),
-            0,
-            null));
+        ResultParts.iteration(
+                latency.sumNs(), List.of(new OutcomeResult(Outcome.OK, latency, latency, null)))
+            .build());
   }
 }

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.member.ActiveAlarm;
 import org.etcdbench.core.result.member.DataHashes;
 import org.etcdbench.core.result.member.DefragReport;
@@ -65,25 +66,29 @@ class OperatorTablesTest {
     return List.of(
         status(ONE, "ac7c97ef0ec193b0", true, 8_589_934_592L, List.of()),
         status(TWO, "39290f3d19f30377", false, 20_480, List.of("etcdserver: no leader", "other")),
-        new MemberStatus(
-            "m3",
-            THREE,
-            "",
-            "",
-            false,
-            false,
-            0,
-            0,
-            0,
-            0,
-            0,
-            List.of("it demands, a certificate")));
+        ResultParts.member("m3", THREE, "")
+            .with(MemberStatus::version, "")
+            .with(MemberStatus::raftTerm, 0)
+            .with(MemberStatus::raftIndex, 0)
+            .with(MemberStatus::raftAppliedIndex, 0)
+            .with(MemberStatus::dbSizeBytes, 0)
+            .with(MemberStatus::dbSizeInUseBytes, 0)
+            .with(MemberStatus::errors, List.of("it demands, a certificate"))
+            .build());
   }
 
   private static MemberStatus status(
       String url, String id, boolean leader, long size, List<String> errors) {
-    return new MemberStatus(
-        "m", url, id, "3.5.16", leader, !leader, 12, 1_234_567, 1_234_566, size, 12_288, errors);
+    return ResultParts.member("m", url, id)
+        .with(MemberStatus::leader, leader)
+        .with(MemberStatus::learner, !leader)
+        .with(MemberStatus::raftTerm, 12)
+        .with(MemberStatus::raftIndex, 1_234_567)
+        .with(MemberStatus::raftAppliedIndex, 1_234_566)
+        .with(MemberStatus::dbSizeBytes, size)
+        .with(MemberStatus::dbSizeInUseBytes, 12_288)
+        .with(MemberStatus::errors, errors)
+        .build();
   }
 
   private static List<MemberHealth> health() {

@@ -13,6 +13,8 @@ import org.assertj.core.api.InstanceOfAssertFactories;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Topic;
 import org.etcdbench.core.result.member.Check.Verdict;
+import org.etcdbench.report.internal.view.diagnosis.PreflightView;
+import org.etcdbench.report.internal.write.TerminalWriter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,7 +115,7 @@ class PreflightReportTest {
     PreflightReport report = new PreflightReport(List.of(PASSED, join));
     StringBuilder summary = new StringBuilder();
 
-    report.writeSummary(summary);
+    TerminalWriter.PLAIN.writeSummary(new PreflightView(report.checks()).document(), summary);
 
     assertThat(summary.toString())
         .startsWith(firstLine + "\n\n" + (verdict == Verdict.UNKNOWN ? "INCOMPLETE" : "READY"));
@@ -134,7 +136,7 @@ class PreflightReportTest {
               "FAQ"));
     }
     StringBuilder summary = new StringBuilder();
-    new PreflightReport(checks).writeSummary(summary);
+    TerminalWriter.PLAIN.writeSummary(new PreflightView(checks).document(), summary);
 
     assertThat(
             summary
@@ -162,7 +164,7 @@ class PreflightReportTest {
     PreflightReport report = new PreflightReport(checks);
     StringBuilder summary = new StringBuilder();
 
-    report.writeSummary(summary);
+    TerminalWriter.PLAIN.writeSummary(new PreflightView(report.checks()).document(), summary);
 
     assertThat(summary.toString().replaceAll("\\s+", " "))
         .contains(
@@ -184,7 +186,7 @@ class PreflightReportTest {
                 Topic.ROUND_TRIP, "m2", Verdict.WARN, found + "; slow DNS", "< 50 ms", "FAQ"));
     StringBuilder summary = new StringBuilder();
 
-    new PreflightReport(checks).writeSummary(summary);
+    TerminalWriter.PLAIN.writeSummary(new PreflightView(checks).document(), summary);
 
     assertThat(summary.toString()).contains("(m1)", "(m2)");
   }

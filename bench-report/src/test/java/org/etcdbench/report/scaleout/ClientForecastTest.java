@@ -11,6 +11,8 @@ import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.format.SavedPredictions;
+import org.etcdbench.report.internal.scaleout.MembershipPlan;
+import org.etcdbench.report.internal.scaleout.SavedForecast;
 import org.etcdbench.report.internal.scaleout.TargetCheck;
 import org.etcdbench.report.internal.view.forecast.ForecastView;
 import org.etcdbench.report.internal.write.TerminalWriter;
@@ -26,7 +28,8 @@ class ClientForecastTest {
 
   private static Forecast predict(BenchResult from, List<Double> syncMs, List<Double> roundTripMs) {
     return Forecaster.predict(
-        from, List.of(5), NewMembers.of(syncMs, roundTripMs, OptionalDouble.empty()));
+        from,
+        MembershipPlan.of(List.of(5), NewMembers.of(syncMs, roundTripMs, OptionalDouble.empty())));
   }
 
   private static Forecast.Size size(Forecast forecast) {
@@ -122,7 +125,8 @@ class ClientForecastTest {
   @Test
   void aSavedPredictionIsReadBackUnchanged() throws IOException {
     SavedPredictions saved =
-        SavedPredictions.parse(SavedPredictions.parse("[]").with(SLOW_MINORITY));
+        SavedPredictions.parse(
+            SavedPredictions.parse("[]").with(new SavedForecast(SLOW_MINORITY, List.of())));
 
     assertThat(clients(saved.newest(THREE).orElseThrow().forecast()))
         .isEqualTo(clients(SLOW_MINORITY));

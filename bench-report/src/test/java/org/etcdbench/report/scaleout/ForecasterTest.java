@@ -16,7 +16,10 @@ import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.report.format.ForecastJson;
-import org.etcdbench.report.format.ForecastText;
+import org.etcdbench.report.internal.scaleout.MembershipPlan;
+import org.etcdbench.report.internal.view.forecast.ForecastView;
+import org.etcdbench.report.internal.write.MarkdownWriter;
+import org.etcdbench.report.internal.write.TerminalWriter;
 import org.junit.jupiter.api.Test;
 
 class ForecasterTest {
@@ -24,7 +27,10 @@ class ForecasterTest {
   private static final Load MANY = new ClosedLoad(100, 100);
 
   private static List<Forecast.Size> predict(WriteSamples samples, NewMembers joining) {
-    return Forecaster.predict(samples.build(), List.of(7, 5), joining).tests().get(0).sizes();
+    return Forecaster.predict(samples.build(), MembershipPlan.of(List.of(7, 5), joining))
+        .tests()
+        .get(0)
+        .sizes();
   }
 
   private static NewMembers withCpus(double cpus) {
@@ -138,29 +144,32 @@ class ForecasterTest {
   void refusesAResultWithoutMetricsAndTheCurrentSize() {
     assertThatIllegalArgumentException()
         .isThrownBy(
-            () -> Forecaster.predict(ResultSamples.twoSizes(), List.of(5), NewMembers.EQUAL))
+            () ->
+                Forecaster.predict(
+                    ResultSamples.twoSizes(), MembershipPlan.of(List.of(5), NewMembers.EQUAL)))
         .withMessageContaining("lacks the metrics");
     assertThatIllegalArgumentException()
         .isThrownBy(
             () ->
                 Forecaster.predict(
-                    new WriteSamples().row(ONE, 4, 3, 3, 3).build(), List.of(3), NewMembers.EQUAL))
+                    new WriteSamples().row(ONE, 4, 3, 3, 3).build(),
+                    MembershipPlan.of(List.of(3), NewMembers.EQUAL)))
         .withMessageContaining("already has 3 members");
   }
 
   @Test
-  @SuppressWarnings("deprecation")
   void labelsPredictionsInEveryFormat() throws IOException {
     Forecast forecast =
         Forecaster.predict(
-            new WriteSamples().row(ONE, 4, 3, 3, 3).build(), List.of(5), NewMembers.EQUAL);
+            new WriteSamples().row(ONE, 4, 3, 3, 3).build(),
+            MembershipPlan.of(List.of(5), NewMembers.EQUAL));
     StringBuilder text = new StringBuilder();
     StringBuilder markdown = new StringBuilder();
     StringBuilder json = new StringBuilder();
 
-    new ForecastText(forecast).write(80, text);
-    new ForecastText(forecast).writeMarkdown(markdown);
-    ForecastJson.write(forecast, json);
+    TerminalWriter.USUAL.writeSummary(ForecastView.of(forecast, List.of()), text);
+    MarkdownWriter.write(ForecastView.of(forecast, List.of()), markdown);
+    ForecastJson.write(forecast, List.of(), json);
 
     assertThat(text.toString()).containsPattern("3 +measured").containsPattern("5 +predicted");
     assertThat(text.toString().lines()).allMatch(line -> line.length() <= 80);

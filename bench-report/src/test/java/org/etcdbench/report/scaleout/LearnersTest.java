@@ -23,7 +23,10 @@ class LearnersTest {
       new WriteSamples().learners(2).row(ONE, 4, 3, 3, 3, 28, 28).build();
 
   private static List<Forecast.Size> sizes(int members, NewMembers joining) {
-    return Forecaster.predict(HALFWAY, List.of(members), joining).tests().get(0).sizes();
+    return Forecaster.predict(HALFWAY, MembershipPlan.of(List.of(members), joining))
+        .tests()
+        .get(0)
+        .sizes();
   }
 
   private static List<Double> joiningSyncMs(Forecast.Size size) {
@@ -32,7 +35,9 @@ class LearnersTest {
 
   @Test
   void startsFromTheVoters() {
-    assertThat(Forecaster.predict(HALFWAY, List.of(5), NewMembers.EQUAL).members()).isEqualTo(3);
+    assertThat(
+            Forecaster.predict(HALFWAY, MembershipPlan.of(List.of(5), NewMembers.EQUAL)).members())
+        .isEqualTo(3);
     assertThatIllegalArgumentException().isThrownBy(() -> sizes(3, NewMembers.EQUAL));
   }
 

@@ -42,7 +42,8 @@ class MeasuredSizesTest {
   @CsvSource({"3.7, 3.7, false", "12, 12, true"})
   void theAnswerBeginsWithTheMeasurementAndNamesAMiss(
       double threeMs, String shownMs, boolean missed) throws IOException {
-    String text = text(Forecaster.predict(result(threeMs), List.of(3), NewMembers.EQUAL));
+    String text =
+        text(Forecaster.predict(result(threeMs), MembershipPlan.of(List.of(3), NewMembers.EQUAL)));
 
     assertThat(text).containsSubsequence("PREDICTED", "took " + shownMs + " ms", "would take");
     assertThat(text.contains("missed")).isEqualTo(missed);
@@ -65,7 +66,8 @@ class MeasuredSizesTest {
 
   @Test
   void aMeasurementWithOtherDisksIsNoMissOfTheModel() throws IOException {
-    Forecast forecast = Forecaster.predict(result(3.7), List.of(7), NewMembers.EQUAL);
+    Forecast forecast =
+        Forecaster.predict(result(3.7), MembershipPlan.of(List.of(7), NewMembers.EQUAL));
 
     assertThat(isMeasured(forecast)).isFalse();
     assertThat(text(forecast)).doesNotContain("missed").contains("other disks");

@@ -16,6 +16,7 @@ import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.report.common.internal.LeaderLink;
 import org.etcdbench.report.format.SavedPredictions;
 import org.etcdbench.report.internal.scaleout.MembershipPlan;
+import org.etcdbench.report.internal.scaleout.SavedForecast;
 import org.etcdbench.report.internal.scaleout.TargetCheck;
 import org.etcdbench.report.summary.Objective;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,7 @@ class MembershipChangeTest {
   private static final BenchResult SLOW_LEADER = new WriteSamples().row(ONE, 29, 28, 3, 4).build();
 
   private static Forecast predict(BenchResult result, Integer... sizes) {
-    return Forecaster.predict(result, List.of(sizes), NewMembers.EQUAL);
+    return Forecaster.predict(result, MembershipPlan.of(List.of(sizes), NewMembers.EQUAL));
   }
 
   private static MembershipPlan plan(
@@ -160,10 +161,16 @@ class MembershipChangeTest {
     String text = "[]";
     for (double syncMs : List.of(10.0, 28.0)) {
       NewMembers joining = NewMembers.of(List.of(syncMs), List.of(), OptionalDouble.empty());
-      text = SavedPredictions.parse(text).with(Forecaster.predict(before, List.of(7), joining));
+      text =
+          SavedPredictions.parse(text)
+              .with(
+                  new SavedForecast(
+                      Forecaster.predict(before, MembershipPlan.of(List.of(7), joining)),
+                      List.of()));
     }
     SavedPredictions saved =
-        SavedPredictions.parse(SavedPredictions.parse(text).with(predict(before, 9)));
+        SavedPredictions.parse(
+            SavedPredictions.parse(text).with(new SavedForecast(predict(before, 9), List.of())));
 
     assertThat(saved.check(before, SLOW_MAJORITY))
         .singleElement()

@@ -13,6 +13,7 @@ import org.etcdbench.report.format.SavedPredictions;
 import org.etcdbench.report.internal.scaleout.MembershipPlan;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.internal.scaleout.PredictionCheck.Resemblance;
+import org.etcdbench.report.internal.scaleout.SavedForecast;
 import org.etcdbench.report.internal.view.forecast.PredictionCheckView;
 import org.etcdbench.report.internal.write.TerminalWriter;
 import org.junit.jupiter.api.Test;
@@ -47,7 +48,9 @@ class PredictionCheckTest {
       throws IOException {
     String text = "[]";
     for (MembershipPlan plan : plans) {
-      text = SavedPredictions.parse(text).with(Forecaster.predict(BEFORE, plan));
+      text =
+          SavedPredictions.parse(text)
+              .with(new SavedForecast(Forecaster.predict(BEFORE, plan), List.of()));
     }
     return SavedPredictions.parse(text).check(BEFORE, after.build()).get(0);
   }

@@ -71,7 +71,8 @@ class PredictionPropertiesTest {
             ? new ClosedLoad(1, 1)
             : new OpenLoad(3, new Rate.Constant(50), Arrival.CONSTANT, 100);
     double modelMs =
-        Forecaster.predict(result(members, load, 1), List.of(1), NewMembers.EQUAL)
+        Forecaster.predict(
+                result(members, load, 1), MembershipPlan.of(List.of(1), NewMembers.EQUAL))
             .tests()
             .get(0)
             .modelMs();

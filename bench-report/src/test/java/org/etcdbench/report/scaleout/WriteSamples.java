@@ -19,9 +19,11 @@ import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RoundTrips;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Rate;
@@ -121,29 +123,27 @@ final class WriteSamples {
               .collect(
                   Collectors.toMap(name -> name, name -> roundTripsMs.getOrDefault(name, 0.2)));
       runs.add(
-          new RunResult(
-              number,
-              run.position(),
-              run.startedAt(),
-              "",
-              run.pinned(),
-              ClusterSnapshot.of(
-                  IntStream.range(0, syncMs.length)
-                      .mapToObj(i -> status(i, i >= syncMs.length - learners))
-                      .toList()),
-              run.after(),
-              run.iterations(),
-              new Observations(
-                  members,
-                  List.of(),
-                  null,
-                  machine.orElse(null),
-                  null,
-                  List.of(),
-                  new RoundTrips(name(0), trips, 0.3)),
-              machine.stream()
-                  .map(any -> new Finding(Finding.Code.SHARED_HOST, "shared"))
-                  .toList()));
+          RecordBuilder.copyOf(run)
+              .with(RunResult::run, number)
+              .with(
+                  RunResult::before,
+                  ClusterSnapshot.of(
+                      IntStream.range(0, syncMs.length)
+                          .mapToObj(i -> status(i, i >= syncMs.length - learners))
+                          .toList()))
+              .with(
+                  RunResult::observed,
+                  ResultParts.observations(members)
+                      .with(Observations::machine, machine.orElse(null))
+                      .with(Observations::membersHere, List.of())
+                      .with(Observations::roundTrips, new RoundTrips(name(0), trips, 0.3, null))
+                      .build())
+              .with(
+                  RunResult::findings,
+                  machine.stream()
+                      .map(any -> new Finding(Finding.Code.SHARED_HOST, "shared"))
+                      .toList())
+              .build());
     }
     samples.row(test, runs);
     return this;
@@ -154,8 +154,11 @@ final class WriteSamples {
     for (IterationResult one : run.iterations()) {
       long windowNs = Math.round(1e9 * one.ok().count() / perSec);
       iterations.add(
-          new IterationResult(
-              one.kind(), one.index(), FROM, windowNs, one.outcomes(), Map.of(), 0, null));
+          ResultParts.iteration(windowNs, one.outcomes())
+              .with(IterationResult::kind, one.kind())
+              .with(IterationResult::index, one.index())
+              .with(IterationResult::startedAt, FROM)
+              .build());
     }
     return samples.run(run.run(), iterations);
   }
@@ -167,8 +170,11 @@ final class WriteSamples {
   private MemberStatus status(int index, boolean learner) {
     String name = name(index);
     String id = Integer.toHexString(name.hashCode()) + (replaced.contains(name) ? "2" : "1");
-    return new MemberStatus(
-        name, "http://127.0.0.1:1", id, "3.5.30", index == 0, learner, 2, 9, 9, 1, 1, List.of());
+    return ResultParts.member(name, "http://127.0.0.1:1", id)
+        .with(MemberStatus::version, "3.5.30")
+        .with(MemberStatus::leader, index == 0)
+        .with(MemberStatus::learner, learner)
+        .build();
   }
 
   private MemberMetrics metrics(int index, boolean learner, double syncMs, double perSec) {

@@ -78,7 +78,7 @@ class FamilyTest {
   @Test
   void aFamilyNeedsAsManyRunsAsMakeItsLeastPossiblePSmallEnough() {
     // 2/70 = 0.029, 2/252 = 0.0079, 2/924 = 0.0022
-    assertThat(RunsNeeded.leastFor(0.05)).isEqualTo(RatioEstimate.LEAST_UNPAIRED);
+    assertThat(RunsNeeded.leastFor(0.05)).isEqualTo(4);
     assertThat(RunsNeeded.leastFor(0.05 / 2)).isEqualTo(5);
     assertThat(RunsNeeded.leastFor(0.05 / 6)).isEqualTo(5);
     assertThat(RunsNeeded.leastFor(0.05 / 7)).isEqualTo(6);

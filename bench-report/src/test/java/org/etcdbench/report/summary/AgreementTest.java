@@ -145,7 +145,10 @@ class AgreementTest {
     if (Views.specialized(result).isEmpty()) {
       StringBuilder compare = new StringBuilder();
       ComparisonJson.write(
-          Comparison.by(Comparison.mostTelling(result), result), List.of(result), compare);
+          Comparison.by(Comparison.mostTelling(result), result),
+          List.of(result),
+          List.of(),
+          compare);
       assertThat(JSON.readTree(compare.toString()).get("headline"))
           .isEqualTo(report.get("headline"));
     }

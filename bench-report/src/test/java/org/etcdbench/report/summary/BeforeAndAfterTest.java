@@ -12,6 +12,7 @@ import org.etcdbench.core.result.OpenSamples;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.OpenLoad;
@@ -38,17 +39,14 @@ class BeforeAndAfterTest {
             test,
             new OpenSamples().runs(samples, test, 4),
             new Verdict(List.of(findings)),
-            new Cause(bottleneck, List.of(), "evidence", "", Map.of(), List.of()));
+            new Cause(bottleneck, List.of(), "evidence", "", Map.of(), List.of(), null),
+            null,
+            null);
     BenchResult empty = samples.build();
-    return new BenchResult(
-        empty.schemaVersion(),
-        "m" + members,
-        empty.status(),
-        empty.startedAt(),
-        empty.endedAt(),
-        empty.profile(),
-        empty.environment(),
-        List.of(row));
+    return RecordBuilder.copyOf(empty)
+        .with(BenchResult::id, "m" + members)
+        .with(BenchResult::scenarios, List.of(row))
+        .build();
   }
 
   private static Summary compared(BenchResult... results) {

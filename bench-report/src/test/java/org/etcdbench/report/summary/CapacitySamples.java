@@ -12,6 +12,7 @@ import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.TrialExclusion;
 import org.etcdbench.core.result.TrialReason;
 import org.etcdbench.core.result.TrialVerdict;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
@@ -20,6 +21,7 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** Synthetic capacity searches. */
@@ -30,17 +32,12 @@ public final class CapacitySamples {
   public static Scenario at(int members, double perSec) {
     Scenario put = ResultSamples.put(members);
     Iterations second = new Iterations(1, new IterationLength.Time(Duration.ofSeconds(1)));
-    return new Scenario(
-        members,
-        put.driver(),
-        put.operation(),
-        put.consistency(),
-        put.target(),
-        new OpenLoad(10, new Rate.Constant(perSec), Arrival.POISSON, 2000),
-        put.data(),
-        second,
-        second,
-        put.timeout());
+    return ScenarioBuilder.copyOf(put)
+        .members(members)
+        .load(new OpenLoad(10, new Rate.Constant(perSec), Arrival.POISSON, 2000))
+        .warmup(second)
+        .measurement(second)
+        .build();
   }
 
   /** A search of two rates, in which the lower rate passed for the given time. */
@@ -67,6 +64,11 @@ public final class CapacitySamples {
                 2,
                 6.0,
                 15.8,
+                null,
+                null,
+                null,
+                null,
+                null,
                 null),
             new CapacityTrial(
                 fails,
@@ -79,7 +81,13 @@ public final class CapacitySamples {
                 1,
                 19.7,
                 61.0,
-                4.0)));
+                4.0,
+                null,
+                null,
+                null,
+                null,
+                null)),
+        null);
   }
 
   /** A search with a fitted estimate, on a machine whose speed varied, with one ignored trial. */
@@ -124,7 +132,9 @@ public final class CapacitySamples {
                         null,
                         null,
                         null,
-                        perSec))
+                        perSec,
+                        null,
+                        null))
             .toList();
     return new CapacityResult(
         fitted.scenario(),
@@ -160,7 +170,10 @@ public final class CapacitySamples {
         holds ? 15.8 : 61.0,
         null,
         excluded,
-        stealPct);
+        stealPct,
+        null,
+        null,
+        null);
   }
 
   /**
@@ -229,20 +242,12 @@ public final class CapacitySamples {
         false,
         End.COMPLETE,
         "",
-        List.of(both.trials().get(1)));
+        List.of(both.trials().get(1)),
+        null);
   }
 
   public static BenchResult result(CapacityResult... searches) {
     BenchResult rows = new ResultSamples().row(ResultSamples.put(3), 1, 1.6).build();
-    return new BenchResult(
-        rows.schemaVersion(),
-        rows.id(),
-        rows.status(),
-        rows.startedAt(),
-        rows.endedAt(),
-        rows.profile(),
-        rows.environment(),
-        rows.scenarios(),
-        List.of(searches));
+    return RecordBuilder.copyOf(rows).with(BenchResult::capacities, List.of(searches)).build();
   }
 }

@@ -12,9 +12,11 @@ import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.result.Invocation.Argument;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.PeerDelayResult;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.text.BuiltInProfiles;
 import org.jspecify.annotations.Nullable;
 
@@ -37,18 +39,18 @@ public final class CommandSamples {
 
   /** A profile with its built-in text, if it has one. */
   public static ProfileSource profile(String name, String... overrides) {
-    return new ProfileSource(
+    return ResultParts.profile(
         name, BuiltInProfiles.text(name).orElse("members: 3"), List.of(overrides));
   }
 
   /** Three runs on local members. */
   public static BenchResult local(ProfileSource profile) {
-    return on(new ClusterKind(Site.LOCAL, false, false), profile);
+    return on(new ClusterKind(Site.LOCAL, false, false, null), profile);
   }
 
   /** Three runs on the member at {@code http://a:2379}. */
   public static BenchResult existing(ProfileSource profile) {
-    return on(new ClusterKind(Site.EXISTING, false, false), profile);
+    return on(new ClusterKind(Site.EXISTING, false, false, null), profile);
   }
 
   /** Three runs on this kind of cluster. */
@@ -66,77 +68,46 @@ public final class CommandSamples {
         row.runs().stream()
             .map(
                 run ->
-                    new RunResult(
-                        run.run(),
-                        run.position(),
-                        run.startedAt(),
-                        "",
-                        run.pinned(),
-                        members,
-                        members,
-                        run.iterations(),
-                        null,
-                        List.of()))
+                    RecordBuilder.copyOf(run)
+                        .with(RunResult::before, members)
+                        .with(RunResult::after, members)
+                        .with(RunResult::observed, null)
+                        .with(RunResult::findings, List.of())
+                        .build())
             .toList();
     Environment one = sample.environment();
-    return new BenchResult(
-        sample.schemaVersion(),
-        "20260131T120000Z-" + profile.name(),
-        sample.status(),
-        sample.startedAt(),
-        sample.endedAt(),
-        profile,
-        new Environment(
-            one.toolVersion(),
-            one.driver(),
-            one.driverDetail(),
-            "any description",
-            one.etcdVersion(),
-            "any origin",
-            one.osName(),
-            one.osVersion(),
-            one.arch(),
-            one.cpuModel(),
-            one.cpus(),
-            one.memoryBytes(),
-            one.jvm(),
-            one.jvmArgs(),
-            one.dataFileSystem(),
-            null,
-            null,
-            delay,
-            kind),
-        List.of(new ScenarioResult(row.scenario(), runs, row.verdict())));
+    return RecordBuilder.copyOf(sample)
+        .with(BenchResult::id, "20260131T120000Z-" + profile.name())
+        .with(BenchResult::profile, profile)
+        .with(
+            BenchResult::environment,
+            RecordBuilder.copyOf(one)
+                .with(Environment::cluster, "any description")
+                .with(Environment::etcdOrigin, "any origin")
+                .with(Environment::peerDelay, delay)
+                .with(Environment::clusterKind, kind)
+                .build())
+        .with(BenchResult::scenarios, List.of(ResultParts.row(row.scenario(), runs, row.verdict())))
+        .build();
   }
 
   /** Copies a result with another ID and status. */
   public static BenchResult as(String id, BenchResult.Status status, BenchResult result) {
-    return new BenchResult(
-        result.schemaVersion(),
-        id,
-        status,
-        result.startedAt(),
-        result.endedAt(),
-        result.profile(),
-        result.environment(),
-        result.scenarios());
+    return RecordBuilder.copyOf(result)
+        .with(BenchResult::id, id)
+        .with(BenchResult::status, status)
+        .build();
   }
 
   private static ClusterSnapshot members(ClusterKind kind) {
     return ClusterSnapshot.of(
         List.of(
-            new MemberStatus(
-                "m1",
-                (kind.tls() ? "https" : "http") + "://a:2379",
-                "1",
-                "3.6.4",
-                true,
-                false,
-                1,
-                1,
-                1,
-                1,
-                1,
-                List.of())));
+            ResultParts.member("m1", (kind.tls() ? "https" : "http") + "://a:2379", "1")
+                .with(MemberStatus::version, "3.6.4")
+                .with(MemberStatus::leader, true)
+                .with(MemberStatus::raftTerm, 1)
+                .with(MemberStatus::raftIndex, 1)
+                .with(MemberStatus::raftAppliedIndex, 1)
+                .build()));
   }
 }

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.etcdbench.report.summary.CommandSamples.on;
 import static org.etcdbench.report.summary.CommandSamples.profile;
 
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.HdrHistogram.Histogram;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ClusterKind;
@@ -16,6 +14,7 @@ import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OpenSamples;
 import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.result.PeerDelayResult;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScheduleResult;
 import org.etcdbench.core.scenario.Arrival;
@@ -32,7 +31,7 @@ class DistantMembersTest {
   void theTitleStatesTheDelay() {
     BenchResult result =
         on(
-            new ClusterKind(Site.LOCAL, false, false),
+            new ClusterKind(Site.LOCAL, false, false, null),
             profile("zones"),
             new PeerDelayResult(100, 0, 100.1, 1));
 
@@ -73,16 +72,15 @@ class DistantMembersTest {
     histogram.recordValueWithCount(ns, DUE);
     Latency latency = Latency.of(histogram, ns * DUE, ns, ns);
     IterationResult iteration =
-        new IterationResult(
-            IterationResult.Kind.MEASUREMENT,
-            1,
-            Instant.EPOCH,
-            WINDOW_NS,
-            List.of(new OutcomeResult(Outcome.OK, latency, latency, null)),
-            Map.of(),
-            0,
-            OpenSamples.generator(
-                WINDOW_NS, DUE, new ScheduleResult(DUE, DUE, late, late, 0, 1, behind)));
+        ResultParts.iteration(
+                WINDOW_NS, List.of(new OutcomeResult(Outcome.OK, latency, latency, null)))
+            .with(
+                IterationResult::generator,
+                OpenSamples.generator(
+                    WINDOW_NS,
+                    DUE,
+                    new ScheduleResult(DUE, DUE, late, late, 0, 1, behind, null, null)))
+            .build();
     return Summary.of(
             samples
                 .row(

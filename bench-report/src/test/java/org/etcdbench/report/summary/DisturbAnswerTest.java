@@ -8,6 +8,7 @@ import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.report.summary.internal.disturb.JoinTimes;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DisturbAnswerTest {
 
   private static final WriteAudit CLEAN =
-      new WriteAudit(10, 0, 0, Map.of(), 0, List.of(), List.of("m1"));
+      new WriteAudit(10, 0, 0, Map.of(), 0, List.of(), List.of("m1"), null);
 
   private static DisturbAnswer answer(DisturbResult disturbance, Finding... findings) {
     return DisturbAnswer.of(
@@ -31,7 +32,7 @@ class DisturbAnswerTest {
 
   @Test
   void writesWithoutAnAuditAreNoResult() {
-    DisturbAnswer answer = answer(new DisturbResult(List.of(), null));
+    DisturbAnswer answer = answer(new DisturbResult(List.of(), null, null, null));
 
     assertThat(answer.standing()).isEqualTo(DisturbAnswer.Standing.PARTIAL);
     assertThat(answer.sentences())
@@ -42,7 +43,7 @@ class DisturbAnswerTest {
   void aViolatedLockIsInvalid() {
     DisturbAnswer answer =
         answer(
-            new DisturbResult(List.of(), CLEAN),
+            new DisturbResult(List.of(), CLEAN, null, null),
             new Finding(Finding.Code.PROMISE_BROKEN, "2 clients held a lock"));
 
     assertThat(answer.standing()).isEqualTo(DisturbAnswer.Standing.INVALID);
@@ -58,27 +59,36 @@ class DisturbAnswerTest {
             new SeenChange(11.2, "", SeenChange.Kind.SNAPSHOT_RECEIVED, "m4"),
             new SeenChange(17.0, "", SeenChange.Kind.FIRST_RESPONSE, "m4"),
             new SeenChange(caughtUpSeconds, "", SeenChange.Kind.CAUGHT_UP, "m4"));
-    DisturbStep added = new DisturbStep("replace@10s", "", null, 10, 0.1, List.of(), seen, "m4");
+    DisturbStep added =
+        ResultParts.step("replace@10s", "", 10, 0.1)
+            .with(DisturbStep::seen, seen)
+            .with(DisturbStep::joined, "m4")
+            .build();
 
-    assertThat(answer(new DisturbResult(List.of(added), CLEAN)).sentences().get(0)).contains(time);
+    assertThat(answer(new DisturbResult(List.of(added), CLEAN, null, null)).sentences().get(0))
+        .contains(time);
     assertThat(JoinTimes.of(List.of(added)).get(0).snapshotSeconds()).hasValue(11.2 - 10);
   }
 
   @Test
   void readsTheJoinFromTheTextOfAResultWithoutTypedEvents() {
     List<SeenChange> seen =
-        List.of(new SeenChange(17, "m4 answers"), new SeenChange(17, "m4 has caught up"));
+        List.of(
+            new SeenChange(17, "m4 answers", null, null),
+            new SeenChange(17, "m4 has caught up", null, null));
     DisturbStep added =
-        new DisturbStep("add-member@10s", "m4 joined as a learner", null, 10, 0.1, List.of(), seen);
+        ResultParts.step("add-member@10s", "m4 joined as a learner", 10, 0.1)
+            .with(DisturbStep::seen, seen)
+            .build();
 
-    assertThat(answer(new DisturbResult(List.of(added), CLEAN)).sentences().get(0))
+    assertThat(answer(new DisturbResult(List.of(added), CLEAN, null, null)).sentences().get(0))
         .contains("3 to 4", "at most 7.0 s");
   }
 
   @Test
   void aCleanAuditNamesTheMembersThatItSkipped() {
     DisturbAnswer answer =
-        answer(new DisturbResult(List.of(), CLEAN.among(List.of("m1", "m2", "m3"))));
+        answer(new DisturbResult(List.of(), CLEAN.among(List.of("m1", "m2", "m3")), null, null));
 
     assertThat(answer.standing()).isEqualTo(DisturbAnswer.Standing.RESULT);
     assertThat(answer.sentences().get(0)).contains("not checked: m2, m3");

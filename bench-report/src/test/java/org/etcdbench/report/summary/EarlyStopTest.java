@@ -50,7 +50,7 @@ class EarlyStopTest {
 
   @Test
   void startsAgainAfterEtcdCrashed() {
-    assertThat(afterLosingAMemberOn(new MemberHost("m2", "h2", null)).command())
+    assertThat(afterLosingAMemberOn(new MemberHost("m2", "h2", null, null)).command())
         .isEqualTo("./etcd-bench run quick --hosts h1,h2,h3");
   }
 

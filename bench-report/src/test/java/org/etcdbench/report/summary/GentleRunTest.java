@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.util.List;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
+import org.etcdbench.core.result.ResultParts;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.format.ReportFormats;
 import org.junit.jupiter.api.Test;
@@ -59,6 +61,9 @@ class GentleRunTest {
   }
 
   private static BenchResult checkPerf(List<String> overrides) {
-    return existing(new ProfileSource("check-perf", "", overrides, TARGETS));
+    return existing(
+        RecordBuilder.copyOf(ResultParts.profile("check-perf", "", overrides))
+            .with(ProfileSource::slo, TARGETS)
+            .build());
   }
 }

@@ -8,6 +8,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.scenario.ClosedLoad;
@@ -22,27 +23,31 @@ class IdleEndpointsTest {
       ClusterSnapshot.of(Stream.of("m1", "m2", "m3").map(IdleEndpointsTest::member).toList());
 
   private static MemberStatus member(String name) {
-    return new MemberStatus(
-        name, "http://" + name, name, "3.6.4", false, false, 1, 1, 1, 1, 1, List.of());
+    return ResultParts.member(name, "http://" + name, name)
+        .with(MemberStatus::version, "3.6.4")
+        .with(MemberStatus::raftTerm, 1)
+        .with(MemberStatus::raftIndex, 1)
+        .with(MemberStatus::raftAppliedIndex, 1)
+        .build();
   }
 
   private static String caveats(Target target, int conns) {
     Scenario test =
         Scenarios.put(
-            3, target, new ClosedLoad(conns, conns), 0, 1, new IterationLength.Requests(100));
+            3,
+            target,
+            new ClosedLoad(conns, conns),
+            0,
+            1,
+            new IterationLength.Requests(100, false));
     RunResult sample = new ResultSamples().run(test, 1, 1.6, 0);
     RunResult run =
-        new RunResult(
-            1,
-            1,
-            sample.startedAt(),
-            "",
-            sample.pinned(),
-            THREE,
-            THREE,
-            sample.iterations(),
-            null,
-            List.of());
+        ResultParts.run(sample.iterations())
+            .with(RunResult::startedAt, sample.startedAt())
+            .with(RunResult::pinned, sample.pinned())
+            .with(RunResult::before, THREE)
+            .with(RunResult::after, THREE)
+            .build();
     BenchResult result =
         new ResultSamples()
             .environment(CommandSamples.existing(CommandSamples.profile("put")).environment())

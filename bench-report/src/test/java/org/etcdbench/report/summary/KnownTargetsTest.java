@@ -159,7 +159,8 @@ class KnownTargetsTest {
     Rate phases =
         new Rate.Phases(
             List.of(
-                new Phase(Duration.ZERO, length, 100, 100), new Phase(length, length, 40, 260)));
+                new Phase(Duration.ZERO, length, 100, 100, null, null),
+                new Phase(length, length, 40, 260, null, null)));
     Scenario load =
         Scenarios.put(
             3,

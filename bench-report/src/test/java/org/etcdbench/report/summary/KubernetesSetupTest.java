@@ -34,10 +34,12 @@ class KubernetesSetupTest {
   @Test
   void statesTheApiServersAndTheTransportOfEachKindOfCluster() throws ProfileException {
     Resources.assertIsGolden(
-        sentence(new ClusterKind(Site.LOCAL, false, false), "members=3,7")
+        sentence(new ClusterKind(Site.LOCAL, false, false, null), "members=3,7")
             + sentence(
-                new ClusterKind(Site.LOCAL, true, false), "members=3,7", "api-servers=members")
-            + sentence(new ClusterKind(Site.EXISTING, true, false), "api-servers=1")
+                new ClusterKind(Site.LOCAL, true, false, null),
+                "members=3,7",
+                "api-servers=members")
+            + sentence(new ClusterKind(Site.EXISTING, true, false, null), "api-servers=1")
             + sentence(new ClusterKind(Site.EXISTING, true, false, true), "api-servers=members"),
         "kubernetes-setup.txt");
   }

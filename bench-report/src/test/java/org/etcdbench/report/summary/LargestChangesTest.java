@@ -8,6 +8,7 @@ import java.util.List;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.compare.ComparedKey;
@@ -21,16 +22,7 @@ class LargestChangesTest {
       ONE_CLIENT.with(new ClosedLoad(100, 100), ONE_CLIENT.warmup(), ONE_CLIENT.measurement());
 
   private static List<Headline.Line> lines(BenchResult before, BenchResult after) {
-    BenchResult renamed =
-        new BenchResult(
-            after.schemaVersion(),
-            "after",
-            after.status(),
-            after.startedAt(),
-            after.endedAt(),
-            after.profile(),
-            after.environment(),
-            after.scenarios());
+    BenchResult renamed = RecordBuilder.copyOf(after).with(BenchResult::id, "after").build();
     List<BenchResult> pair = List.of(before, renamed);
     return Summary.of(Comparison.by(new ComparedKey.OfResult(), pair), pair).headline().lines();
   }

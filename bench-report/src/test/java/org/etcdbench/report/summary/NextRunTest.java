@@ -14,6 +14,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.ClusterKind.Site;
+import org.etcdbench.core.result.ResultParts;
 import org.junit.jupiter.api.Test;
 
 class NextRunTest {
@@ -53,7 +54,7 @@ class NextRunTest {
   @Test
   void suggestsTheLongerProfileIfOnlyTheCommentsOfQuickDiffer() {
     ProfileSource older =
-        new ProfileSource("quick", "# another release\n" + profile("quick").text(), List.of());
+        ResultParts.profile("quick", "# another release\n" + profile("quick").text(), List.of());
 
     assertThat(forReliableResult(local(older).withInvocation(run("quick"))))
         .isEqualTo("./etcd-bench run cluster-size");
@@ -61,7 +62,7 @@ class NextRunTest {
 
   @Test
   void keepsAnEditedProfileThatIsNamedQuick() {
-    ProfileSource edited = new ProfileSource("quick", "members: 1", List.of());
+    ProfileSource edited = ResultParts.profile("quick", "members: 1", List.of());
 
     assertThat(forReliableResult(local(edited).withInvocation(run("quick.yaml"))))
         .isEqualTo("./etcd-bench run quick.yaml --runs 5");
@@ -106,7 +107,9 @@ class NextRunTest {
 
   @Test
   void hasNoCommandForAStoredResultWhoseCertificatesAreUnknown() {
-    assertThat(forReliableResult(on(new ClusterKind(Site.EXISTING, true, false), profile("quick"))))
+    assertThat(
+            forReliableResult(
+                on(new ClusterKind(Site.EXISTING, true, false, null), profile("quick"))))
         .isEmpty();
   }
 
@@ -140,7 +143,6 @@ class NextRunTest {
   }
 
   @Test
-  @SuppressWarnings("deprecation")
   void pointsOnlyTheResumeCommandOfAResultAtItsCurrentDirectory() {
     BenchResult result = existing(profile("locks"));
     ResultCommand resume = ResumeCommand.command(result).with("--runs", "5");
@@ -150,7 +152,7 @@ class NextRunTest {
         "./etcd-bench run --resume 'my runs/latest' --endpoints http://a:2379 --runs 5";
 
     assertThat(ResumeCommand.locate(resume, result, moved).text()).isEqualTo(expected);
-    assertThat(ResumeCommand.locate(resume.text(), result, moved)).isEqualTo(expected);
+
     assertThat(ResumeCommand.locate(other, result, moved)).isEqualTo(other);
     assertThat(ResumeCommand.locate(ResultCommand.of(result), result, moved))
         .isEqualTo(ResultCommand.of(result));
@@ -159,14 +161,16 @@ class NextRunTest {
   @Test
   void findsAResumedResultBesideItsOriginal() {
     assertThat(
-            ResumeCommand.of(
-                local(profile("mine")).withInvocation(run("--resume nightly/latest/", "--runs 3"))))
+            ResumeCommand.command(
+                    local(profile("mine"))
+                        .withInvocation(run("--resume nightly/latest/", "--runs 3")))
+                .text())
         .isEqualTo("./etcd-bench run --resume nightly/20260131T120000Z-mine");
   }
 
   @Test
   void namesTheEndpointsOfAStoredResultToResume() {
-    assertThat(ResumeCommand.of(existing(profile("locks"))))
+    assertThat(ResumeCommand.command(existing(profile("locks"))).text())
         .endsWith("-locks --endpoints http://a:2379");
   }
 

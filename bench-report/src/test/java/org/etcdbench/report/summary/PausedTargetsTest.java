@@ -3,12 +3,9 @@ package org.etcdbench.report.summary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.LongStream;
-import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.GeneratorPauses;
 import org.etcdbench.core.result.GeneratorResult;
@@ -16,6 +13,7 @@ import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
@@ -129,27 +127,20 @@ class PausedTargetsTest {
             new GeneratorPauses.Hiccups(
                 windowNs / (10 * MS), pauseNs, pauseNs, pauseNs, missed, missed - 1, missed - 10));
     IterationResult window =
-        new IterationResult(
-            IterationResult.Kind.MEASUREMENT,
-            1,
-            Instant.EPOCH,
-            windowNs,
-            outcomes,
-            Map.of(),
-            0,
-            new GeneratorResult(windowNs, 0, 0, ok.count(), null, null, null, null, null, 0L));
+        ResultParts.iteration(windowNs, outcomes)
+            .with(
+                IterationResult::generator,
+                new GeneratorResult(windowNs, 0, 0, ok.count(), null, null, null, null, null, 0L))
+            .build();
     RunResult run =
-        new RunResult(
-            1,
-            1,
-            Instant.EPOCH,
-            "",
-            List.of(),
-            ClusterSnapshot.NONE,
-            ClusterSnapshot.NONE,
-            List.of(window),
-            new Observations(List.of(), List.of(), pauses, null, null, List.of("m1")),
-            List.of());
+        ResultParts.run(List.of(window))
+            .with(
+                RunResult::observed,
+                ResultParts.observations(List.of())
+                    .with(Observations::pauses, pauses)
+                    .with(Observations::membersHere, List.of("m1"))
+                    .build())
+            .build();
     return new ResultSamples().row(test, List.of(run)).build().scenarios().get(0);
   }
 }

@@ -13,11 +13,13 @@ import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.ServerCount;
 import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Iterations;
@@ -81,10 +83,10 @@ final class RandomResults {
         test,
         runs(test, runs),
         new Verdict(findings),
-        new Cause(cause, List.of(), "evidence", "", Map.of()),
+        ResultParts.cause(cause, List.of(), "evidence", "", Map.of()),
         null,
         test.saturates() && extraRuns > 0
-            ? new ScenarioResult(test, runs(test, extraRuns), new Verdict(List.of()))
+            ? ResultParts.row(test, runs(test, extraRuns), new Verdict(List.of()))
             : null);
   }
 
@@ -120,17 +122,16 @@ final class RandomResults {
       member =
           member.with(MemberMetrics.CPU_THROTTLED, new MetricReading.Gauge(90, 90, 90, 90, 90));
     }
-    return new RunResult(
-        run.run(),
-        run.position(),
-        run.startedAt(),
-        "",
-        IntStream.rangeClosed(1, test.members()).mapToObj(one -> "m" + one + "=1").toList(),
-        run.before(),
-        run.after(),
-        run.iterations(),
-        new Observations(
-            List.of(member), List.of(), null, null, new ServerCount("handled", REQUESTS, REQUESTS)),
-        List.of());
+    return RecordBuilder.copyOf(run)
+        .with(
+            RunResult::pinned,
+            IntStream.rangeClosed(1, test.members()).mapToObj(one -> "m" + one + "=1").toList())
+        .with(
+            RunResult::observed,
+            ResultParts.observations(List.of(member))
+                .with(Observations::serverCount, new ServerCount("handled", REQUESTS, REQUESTS))
+                .build())
+        .with(RunResult::findings, List.of())
+        .build();
   }
 }

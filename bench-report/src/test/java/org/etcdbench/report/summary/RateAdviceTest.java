@@ -3,10 +3,8 @@ package org.etcdbench.report.summary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import org.HdrHistogram.Histogram;
 import org.etcdbench.core.load.KnownServer;
 import org.etcdbench.core.load.SimulatedLoad;
@@ -15,6 +13,7 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Arrival;
@@ -43,15 +42,9 @@ class RateAdviceTest {
     Latency service = Latency.of(histogram, ns[0] + ns[1], ns[0], ns[1]);
     Duration window = Duration.ofSeconds(1);
     IterationResult iteration =
-        new IterationResult(
-            IterationResult.Kind.MEASUREMENT,
-            1,
-            Instant.EPOCH,
-            window.toNanos(),
-            List.of(new OutcomeResult(Outcome.OK, service, service, null)),
-            Map.of(),
-            0,
-            null);
+        ResultParts.iteration(
+                window.toNanos(), List.of(new OutcomeResult(Outcome.OK, service, service, null)))
+            .build();
     Iterations timed = new Iterations(1, new IterationLength.Time(window));
     OpenLoad load = new OpenLoad(1, new Rate.Constant(1000), Arrival.CONSTANT, slots);
     ResultSamples samples = new ResultSamples();

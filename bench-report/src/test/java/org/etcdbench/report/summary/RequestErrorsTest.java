@@ -8,6 +8,7 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Scenario;
 import org.junit.jupiter.api.Test;
 
@@ -18,15 +19,10 @@ class RequestErrorsTest {
     Scenario put = ResultSamples.put(3);
     IterationResult sample = samples.iteration(put, IterationResult.Kind.MEASUREMENT, 1, 1, 5);
     IterationResult failed =
-        new IterationResult(
-            sample.kind(),
-            sample.index(),
-            sample.startedAt(),
-            sample.windowNs(),
-            sample.outcomes(),
-            Map.of(error, 5L),
-            0,
-            null);
+        RecordBuilder.copyOf(sample)
+            .with(IterationResult::errorTexts, Map.of(error, 5L))
+            .with(IterationResult::generator, null)
+            .build();
     List<RunResult> runs = List.of(samples.run(1, List.of(failed)));
     return Summary.of(samples.row(put, runs, finding).build()).standing();
   }

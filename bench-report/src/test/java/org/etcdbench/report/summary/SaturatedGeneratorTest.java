@@ -8,6 +8,7 @@ import org.etcdbench.core.result.GeneratorResult;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Scenario;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,16 +22,12 @@ class SaturatedGeneratorTest {
     Scenario test = ResultSamples.put(3);
     IterationResult plain = samples.iteration(test, IterationResult.Kind.MEASUREMENT, 1, 2, 0);
     IterationResult iteration =
-        new IterationResult(
-            plain.kind(),
-            plain.index(),
-            plain.startedAt(),
-            plain.windowNs(),
-            plain.outcomes(),
-            plain.errorTexts(),
-            0,
-            new GeneratorResult(
-                plain.windowNs(), 0, busiestThreadPct, 0, null, null, null, null, null, null));
+        RecordBuilder.copyOf(plain)
+            .with(
+                IterationResult::generator,
+                new GeneratorResult(
+                    plain.windowNs(), 0, busiestThreadPct, 0, null, null, null, null, null, null))
+            .build();
     Finding limited = new Finding(Finding.Code.GENERATOR_LIMITED, "too slow");
     return Summary.of(
             samples.row(test, List.of(samples.run(1, List.of(iteration), limited))).build())

@@ -9,10 +9,11 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
-import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.ComparedKey;
@@ -32,40 +33,30 @@ class ScaleOutDecisionTest {
     ClusterSnapshot cluster = like.scenarios().get(0).runs().get(0).before();
     Scenario test = ResultSamples.put(members);
     Observations observed =
-        new Observations(
-            List.of(),
-            List.of(),
-            null,
-            new MachineUse(2, 20, stolenPct, null),
-            null,
-            List.of("m1"));
+        ResultParts.observations(List.of())
+            .with(Observations::machine, new MachineUse(2, 20, stolenPct, null))
+            .with(Observations::membersHere, List.of("m1"))
+            .build();
     List<RunResult> all =
         IntStream.rangeClosed(1, runs)
             .mapToObj(number -> samples.run(test, number, meanMs, 0))
             .map(
                 run ->
-                    new RunResult(
-                        run.run(),
-                        run.position(),
-                        run.startedAt(),
-                        "/etcd-bench/test/",
-                        run.pinned(),
-                        cluster,
-                        cluster,
-                        run.iterations(),
-                        observed,
-                        List.of()))
+                    RecordBuilder.copyOf(run)
+                        .with(RunResult::keyPrefix, "/etcd-bench/test/")
+                        .with(RunResult::before, cluster)
+                        .with(RunResult::after, cluster)
+                        .with(RunResult::observed, observed)
+                        .with(RunResult::findings, List.of())
+                        .build())
             .toList();
     invocations++;
-    return new BenchResult(
-        like.schemaVersion(),
-        "r" + invocations,
-        like.status(),
-        like.startedAt().plusSeconds(invocations),
-        like.endedAt().plusSeconds(invocations),
-        like.profile(),
-        like.environment(),
-        List.of(new ScenarioResult(test, all, new Verdict(List.of()))));
+    return RecordBuilder.copyOf(like)
+        .with(BenchResult::id, "r" + invocations)
+        .with(BenchResult::startedAt, like.startedAt().plusSeconds(invocations))
+        .with(BenchResult::endedAt, like.endedAt().plusSeconds(invocations))
+        .with(BenchResult::scenarios, List.of(ResultParts.row(test, all, new Verdict(List.of()))))
+        .build();
   }
 
   private static Summary bySize(BenchResult... results) {

@@ -10,10 +10,12 @@ import java.util.OptionalDouble;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Indicator;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
@@ -46,21 +48,18 @@ class SeparateInvocationsTest {
   private static BenchResult result(String id, List<RunResult> runs, double othersBusyPct) {
     BenchResult like = new ResultSamples().build();
     Cause cause =
-        new Cause(
+        ResultParts.cause(
             Cause.Kind.NONE,
             List.of(),
             "none",
             "",
             Map.of(Indicator.OTHERS_BUSY_PCT, othersBusyPct));
-    return new BenchResult(
-        like.schemaVersion(),
-        id,
-        like.status(),
-        like.startedAt(),
-        like.endedAt(),
-        like.profile(),
-        like.environment(),
-        List.of(new ScenarioResult(TEST, runs, new Verdict(List.of()), cause)));
+    return RecordBuilder.copyOf(like)
+        .with(BenchResult::id, id)
+        .with(
+            BenchResult::scenarios,
+            List.of(new ScenarioResult(TEST, runs, new Verdict(List.of()), cause, null, null)))
+        .build();
   }
 
   private static Comparison compared(List<BenchResult> results) {

@@ -12,6 +12,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
@@ -48,7 +49,9 @@ class SharedDiskTest {
             .mapToObj(run -> samples.run(test, run, members == 3 ? 20 : 40, 0))
             .toList(),
         new Verdict(List.of(ResultSamples.SHARED_HOST)),
-        new Cause(bottleneck, List.of(), "evidence", "", indicators));
+        ResultParts.cause(bottleneck, List.of(), "evidence", "", indicators),
+        null,
+        null);
   }
 
   private static Headline headline(MemberCpus cpus, ScenarioResult base, ScenarioResult larger) {

@@ -14,8 +14,10 @@ import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.load.SimulatedLoad;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Rate;
@@ -72,18 +74,17 @@ final class SimulatedMeasurement {
       tests.get(i % 2).add(stopped ? run.with(STOP) : run);
     }
     BenchResult empty = new ResultSamples().build();
-    return new BenchResult(
-        empty.schemaVersion(),
-        "m" + members,
-        stopped ? BenchResult.Status.FAILED : BenchResult.Status.COMPLETE,
-        empty.startedAt(),
-        empty.endedAt(),
-        empty.profile(),
-        empty.environment(),
-        IntStream.range(0, tests.size())
-            .filter(i -> !tests.get(i).isEmpty())
-            .mapToObj(i -> SimulatedLoad.judgeRuns(test(i, WINDOW_MS), tests.get(i)))
-            .toList());
+    return RecordBuilder.copyOf(empty)
+        .with(BenchResult::id, "m" + members)
+        .with(
+            BenchResult::status, stopped ? BenchResult.Status.FAILED : BenchResult.Status.COMPLETE)
+        .with(
+            BenchResult::scenarios,
+            IntStream.range(0, tests.size())
+                .filter(i -> !tests.get(i).isEmpty())
+                .mapToObj(i -> SimulatedLoad.judgeRuns(test(i, WINDOW_MS), tests.get(i)))
+                .toList())
+        .build();
   }
 
   private Scenario test(int index, double windowMs) {
@@ -102,17 +103,14 @@ final class SimulatedMeasurement {
     RunResult run =
         new SimulatedLoad(test(index, windowMs), cluster, number, LoadWatch.NONE)
             .runWithCompactions(compactionsMs);
-    return new RunResult(
-        number,
-        index + 1,
-        Instant.EPOCH.plusMillis((long) (index * PERIOD_MS)),
-        "",
-        IntStream.rangeClosed(1, used).mapToObj(i -> "m" + i).toList(),
-        run.before(),
-        run.after(),
-        run.iterations(),
-        null,
-        List.of());
+    return ResultParts.run(run.iterations())
+        .with(RunResult::run, number)
+        .with(RunResult::position, index + 1)
+        .with(RunResult::startedAt, Instant.EPOCH.plusMillis((long) (index * PERIOD_MS)))
+        .with(RunResult::pinned, IntStream.rangeClosed(1, used).mapToObj(i -> "m" + i).toList())
+        .with(RunResult::before, run.before())
+        .with(RunResult::after, run.after())
+        .build();
   }
 
   /** The runs differ by a few percent, so that their intervals are not empty. */

@@ -17,7 +17,8 @@ import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.format.Resources;
-import org.etcdbench.report.format.TextSummary;
+import org.etcdbench.report.internal.view.summary.SummaryView;
+import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.BenjaminiHochberg;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the summary of a cluster size comparison on one small machine. */
 class SizeAnswerTest {
   private static final BenchResult UNDER_QUOTA = SizeSamples.of(SizeSamples.QUOTA, 5);
-  private static final MemberCpus WITHOUT_METHOD = new MemberCpus(0.2, "by a control group");
+  private static final MemberCpus WITHOUT_METHOD = new MemberCpus(0.2, "by a control group", null);
 
   @Test
   void theHeadlineHasWritesToTheLeaderThenEachOperationOnAllMembers() {
@@ -57,7 +58,7 @@ class SizeAnswerTest {
     assertThat(figures.get(1).estimate())
         .isEqualTo(change.ratio())
         .isEqualTo(seven.perSec() / writes.of("3").orElseThrow().perSec());
-    assertThat(figures.get(1).degreesOfFreedom()).isEqualTo(4);
+    assertThat(figures.get(1).spread().orElseThrow().degreesOfFreedom()).isEqualTo(4);
     assertThat(figures.get(1).halfWidthPct())
         .hasValueCloseTo(50 * (change.high() - change.low()) / change.ratio(), within(1e-9));
   }
@@ -254,10 +255,9 @@ class SizeAnswerTest {
         .verdict();
   }
 
-  @SuppressWarnings("deprecation")
   private static String terminal(Summary summary) throws IOException {
     StringBuilder text = new StringBuilder();
-    new TextSummary(summary, TextSummary.USUAL_WIDTH, false).write(text);
+    TerminalWriter.USUAL.writeSummary(SummaryView.of(summary), text);
     return text.toString();
   }
 

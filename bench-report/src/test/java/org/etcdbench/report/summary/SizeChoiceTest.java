@@ -64,6 +64,7 @@ class SizeChoiceTest {
         false,
         CapacityResult.End.COMPLETE,
         "",
-        List.of());
+        List.of(),
+        null);
   }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
@@ -84,7 +85,7 @@ class SizeConclusionTest {
             .map(
                 row ->
                     row.scenario().writes()
-                        ? new ScenarioResult(row.scenario(), row.runs(), invalid)
+                        ? ResultParts.row(row.scenario(), row.runs(), invalid)
                         : row)
             .toList();
 

@@ -18,11 +18,13 @@ import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.ServerCount;
 import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.DriverKind;
@@ -30,6 +32,7 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.stats.LogEstimate;
 import org.etcdbench.report.summary.internal.run.CpuTimeMethod;
@@ -58,7 +61,8 @@ class SizeEstimatesTest {
   private double largerCpuUs = 250;
 
   private static Cause cause(Cause.Kind kind, double syncMs) {
-    return new Cause(kind, List.of(), "evidence", "", Map.of(Indicator.DISK_SYNC_MEAN_MS, syncMs));
+    return ResultParts.cause(
+        kind, List.of(), "evidence", "", Map.of(Indicator.DISK_SYNC_MEAN_MS, syncMs));
   }
 
   private static Scenario put(int members) {
@@ -68,24 +72,13 @@ class SizeEstimatesTest {
 
   private static Scenario custom(int members) {
     Scenario like = put(members);
-    return new Scenario(
-        members,
-        DriverKind.OTHER,
-        Operation.CALL,
-        null,
-        Target.ALL,
-        like.load(),
-        like.data(),
-        like.warmup(),
-        like.measurement(),
-        like.timeout(),
-        null,
-        null,
-        "mine",
-        null,
-        null,
-        null,
-        null);
+    return ScenarioBuilder.copyOf(like)
+        .members(members)
+        .driver(DriverKind.OTHER)
+        .operation(Operation.CALL)
+        .target(Target.ALL)
+        .keys("mine")
+        .build();
   }
 
   /** The measured throughput with 7 members is half of that with 3. */
@@ -98,18 +91,15 @@ class SizeEstimatesTest {
 
   private RunResult observed(RunResult run, double cpuUs) {
     List<MemberMetrics> members = List.of(member("m1", cpuUs / 3), member("m2", cpuUs));
-    return new RunResult(
-        run.run(),
-        run.position(),
-        run.startedAt(),
-        "",
-        List.of("m2=100"),
-        run.before(),
-        run.after(),
-        run.iterations(),
-        new Observations(
-            members, List.of(), null, null, new ServerCount("handled", REQUESTS, REQUESTS)),
-        List.of());
+    return RecordBuilder.copyOf(run)
+        .with(RunResult::pinned, List.of("m2=100"))
+        .with(
+            RunResult::observed,
+            ResultParts.observations(members)
+                .with(Observations::serverCount, new ServerCount("handled", REQUESTS, REQUESTS))
+                .build())
+        .with(RunResult::findings, List.of())
+        .build();
   }
 
   private MemberMetrics member(String name, double cpuUs) {
@@ -145,7 +135,7 @@ class SizeEstimatesTest {
                     row(
                         test,
                         runs(test, runs, test.members() == 3 ? 200 : 400),
-                        new ScenarioResult(
+                        ResultParts.row(
                             test,
                             runs(test, extraRuns, test.members() == 3 ? 200 : largerCpuUs),
                             new Verdict(findingsOnOneCpu))))

@@ -12,17 +12,19 @@ import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
-import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.run.internal.order.PlannedRuns;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** The tests of the profile quick with 3 and 7 members on 2 CPUs, under different CPU limits. */
@@ -31,7 +33,7 @@ final class SizeSamples {
       new MemberCpus(0.1, "by a control group", MemberCpus.Method.SIMULTANEOUS_QUOTA);
   static final MemberCpus DEDICATED =
       new MemberCpus(1.0, "pinned by CPU affinity", MemberCpus.Method.DEDICATED);
-  static final MemberCpus UNAVAILABLE = new MemberCpus(null, "CPU limits are not available");
+  static final MemberCpus UNAVAILABLE = new MemberCpus(null, "CPU limits are not available", null);
 
   private static final Instant START = Instant.parse("2026-01-31T12:00:00Z");
 
@@ -81,15 +83,10 @@ final class SizeSamples {
 
   private static BenchResult of(Environment environment, List<ScenarioResult> rows) {
     BenchResult empty = new ResultSamples().build();
-    return new BenchResult(
-        empty.schemaVersion(),
-        empty.id(),
-        empty.status(),
-        empty.startedAt(),
-        empty.endedAt(),
-        empty.profile(),
-        environment,
-        rows);
+    return RecordBuilder.copyOf(empty)
+        .with(BenchResult::environment, environment)
+        .with(BenchResult::scenarios, rows)
+        .build();
   }
 
   /** The planned runs, in which the busiest of 7 members needs 25% more CPU time than that of 3. */
@@ -114,9 +111,9 @@ final class SizeSamples {
               test,
               all.stream().filter(run -> planned.tests(run.run()).contains(test)).toList(),
               valid,
-              new Cause(Cause.Kind.NONE, List.of(), "evidence", "", Map.of()),
+              ResultParts.cause(Cause.Kind.NONE, List.of(), "evidence", "", Map.of()),
               null,
-              planned.oneCpu() && test.saturates() ? new ScenarioResult(test, all, valid) : null));
+              planned.oneCpu() && test.saturates() ? ResultParts.row(test, all, valid) : null));
     }
     return of(cpus, rows);
   }
@@ -130,17 +127,13 @@ final class SizeSamples {
     for (int members : sizes) {
       Scenario put = ResultSamples.put(members);
       Scenario test =
-          new Scenario(
-              members,
-              put.driver(),
-              reads == null ? Operation.PUT : Operation.RANGE,
-              reads,
-              target,
-              new ClosedLoad(clients, clients),
-              put.data(),
-              put.warmup(),
-              put.measurement(),
-              put.timeout());
+          ScenarioBuilder.copyOf(put)
+              .members(members)
+              .operation(reads == null ? Operation.PUT : Operation.RANGE)
+              .consistency(reads)
+              .target(target)
+              .load(new ClosedLoad(clients, clients))
+              .build();
       double meanMs = (clients == 1 ? 2 : 20) * (members == 3 ? 1 : slowdown);
       boolean throttled = cpus.throttles() && cpus.appliesTo(test);
       Cause.Kind kind =
@@ -158,7 +151,9 @@ final class SizeSamples {
                               throttled))
                   .toList(),
               new Verdict(List.of(ResultSamples.SHARED_HOST)),
-              new Cause(kind, List.of(), "evidence", "", Map.of())));
+              ResultParts.cause(kind, List.of(), "evidence", "", Map.of()),
+              null,
+              null));
     }
   }
 
@@ -173,17 +168,13 @@ final class SizeSamples {
                 ? busy.with(
                     MemberMetrics.CPU_THROTTLED, new MetricReading.Gauge(90, 90, 90, 90, 90))
                 : busy);
-    return new RunResult(
-        run.run(),
-        run.position(),
-        run.startedAt(),
-        "",
-        IntStream.rangeClosed(1, serving).mapToObj(member -> "m" + member + "=1").toList(),
-        run.before(),
-        run.after(),
-        run.iterations(),
-        new Observations(members, List.of(), null, null, null),
-        List.of());
+    return RecordBuilder.copyOf(run)
+        .with(
+            RunResult::pinned,
+            IntStream.rangeClosed(1, serving).mapToObj(member -> "m" + member + "=1").toList())
+        .with(RunResult::observed, ResultParts.observations(members).build())
+        .with(RunResult::findings, List.of())
+        .build();
   }
 
   private static MemberMetrics member(String name, double cpus) {
@@ -202,30 +193,11 @@ final class SizeSamples {
   private static Environment environment(
       MemberCpus cpus, @Nullable String whatIf, @Nullable Boolean withoutSyncs) {
     Environment usual = ResultSamples.environment("3.6.4");
-    return new Environment(
-        usual.toolVersion(),
-        usual.driver(),
-        usual.driverDetail(),
-        usual.cluster(),
-        usual.etcdVersion(),
-        usual.etcdOrigin(),
-        usual.osName(),
-        usual.osVersion(),
-        usual.arch(),
-        usual.cpuModel(),
-        2,
-        usual.memoryBytes(),
-        usual.jvm(),
-        usual.jvmArgs(),
-        usual.dataFileSystem(),
-        null,
-        cpus,
-        null,
-        null,
-        null,
-        null,
-        whatIf,
-        null,
-        withoutSyncs);
+    return RecordBuilder.copyOf(usual)
+        .with(Environment::cpus, 2)
+        .with(Environment::memberCpus, cpus)
+        .with(Environment::whatIf, whatIf)
+        .with(Environment::extraRunsWithoutSyncs, withoutSyncs)
+        .build();
   }
 }

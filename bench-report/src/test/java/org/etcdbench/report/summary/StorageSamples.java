@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.DisturbStep;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.StorageRun;
 import org.etcdbench.core.result.StorageRun.Kind;
@@ -13,9 +14,11 @@ import org.etcdbench.core.result.StorageRun.Memory;
 import org.etcdbench.core.result.StorageRun.Phase;
 import org.etcdbench.core.result.StorageRun.Requests;
 import org.etcdbench.core.result.WriteAudit;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Database;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 
 /** Synthetic storage results. */
 public final class StorageSamples {
@@ -57,36 +60,44 @@ public final class StorageSamples {
     runs.stream()
         .map(StorageRun::database)
         .distinct()
-        .forEach(database -> samples.row(ResultSamples.put(3).on(database), 1, 1.6));
+        .forEach(
+            database ->
+                samples.row(
+                    ScenarioBuilder.copyOf(ResultSamples.put(3)).database(database).build(),
+                    1,
+                    1.6));
     BenchResult plain = samples.build();
     List<DisturbStep> steps =
         runs.stream()
             .map(
                 run ->
-                    new DisturbStep(
-                        EVENT,
-                        "compacted",
-                        null,
-                        10,
-                        4,
-                        List.of(),
-                        List.of(),
-                        null,
-                        run.run(),
-                        run.database()))
+                    ResultParts.step(EVENT, "compacted", 10, 4)
+                        .with(DisturbStep::run, run.run())
+                        .with(DisturbStep::database, run.database())
+                        .build())
             .toList();
-    return new BenchResult(
-        plain.schemaVersion(),
-        plain.id(),
-        plain.status(),
-        plain.startedAt(),
-        plain.endedAt(),
-        new BenchResult.ProfileSource(
-            "storage", "", List.of(), Stream.of(targets).map(Slo::parse).toList(), List.of(EVENT)),
-        plain.environment(),
-        plain.scenarios(),
-        null,
-        new DisturbResult(
-            steps, new WriteAudit(10, 0, 0, Map.of(), 0, List.of(), List.of("m1")), runs));
+    return RecordBuilder.copyOf(plain)
+        .with(
+            BenchResult::profile,
+            new BenchResult.ProfileSource(
+                "storage",
+                "",
+                List.of(),
+                Stream.of(targets).map(Slo::parse).toList(),
+                List.of(EVENT),
+                null,
+                null,
+                null,
+                null,
+                null,
+                null))
+        .with(
+            BenchResult::disturbance,
+            new DisturbResult(
+                steps,
+                new WriteAudit(10, 0, 0, Map.of(), 0, List.of(), List.of("m1"), null),
+                runs,
+                null))
+        .build();
   }
 }

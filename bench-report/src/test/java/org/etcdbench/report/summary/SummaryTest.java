@@ -10,15 +10,18 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.OpenSamples;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.report.imported.ImportedSamples;
 import org.etcdbench.report.summary.Standing.Badge;
 import org.junit.jupiter.api.Test;
@@ -38,7 +41,8 @@ class SummaryTest {
     Summary summary = Summary.of(sizes(5, 3.2));
 
     assertThat(summary.title()).isEqualTo("etcd 3.6.4: 7 members compared with 3");
-    assertThat(summary.standing()).isEqualTo(new Standing(Badge.RESULT, "5 runs per test.", ""));
+    assertThat(summary.standing())
+        .isEqualTo(new Standing(Badge.RESULT, "5 runs per test.", "", null));
     assertThat(summary.answer())
         .matches(
             "With 7 .* 3 failures instead of 1\\. 7 members compared with 3 \\(1 client, 256-byte values\\)\\. Writes: \\d\\d% lower throughput \\(4\\d% to 5\\d%\\)\\.");
@@ -73,7 +77,8 @@ class SummaryTest {
             new Standing(
                 Badge.PRELIMINARY,
                 "2 runs per test; a reliable result needs at least 5.",
-                "./etcd-bench run quick --runs 5"));
+                "./etcd-bench run quick --runs 5",
+                null));
     assertThat(summary.certainty()).isEqualTo("95% confidence intervals.");
   }
 
@@ -81,10 +86,16 @@ class SummaryTest {
   void theSuggestedCommandKeepsUsingForks() {
     BenchResult few = sizes(2, 3.2);
     ProfileSource forked =
-        new ProfileSource("quick", "", List.of("forks=2", "driver=lean,jetcd"), List.of());
+        RecordBuilder.copyOf(
+                ResultParts.profile("quick", "", List.of("forks=2", "driver=lean,jetcd")))
+            .with(ProfileSource::slo, List.of())
+            .build();
 
     ProfileSource once =
-        new ProfileSource("quick", "", List.of("runs=1", "driver=lean,jetcd"), List.of());
+        RecordBuilder.copyOf(
+                ResultParts.profile("quick", "", List.of("runs=1", "driver=lean,jetcd")))
+            .with(ProfileSource::slo, List.of())
+            .build();
     String next = "./etcd-bench run quick -p driver=lean,jetcd --forks 5";
 
     assertThat(Summary.of(of(few, forked)).standing().command()).isEqualTo(next);
@@ -92,15 +103,7 @@ class SummaryTest {
   }
 
   private static BenchResult of(BenchResult result, ProfileSource profile) {
-    return new BenchResult(
-        result.schemaVersion(),
-        result.id(),
-        result.status(),
-        result.startedAt(),
-        result.endedAt(),
-        profile,
-        result.environment(),
-        result.scenarios());
+    return RecordBuilder.copyOf(result).with(BenchResult::profile, profile).build();
   }
 
   @Test
@@ -154,17 +157,15 @@ class SummaryTest {
     ResultSamples samples = new ResultSamples();
     RunResult run = samples.run(ResultSamples.put(3), 1, 1.6, 0);
     RunResult observed =
-        new RunResult(
-            1,
-            run.position(),
-            run.startedAt(),
-            "",
-            run.pinned(),
-            run.before(),
-            run.after(),
-            run.iterations(),
-            new Observations(List.of(), List.of(), null, new MachineUse(2, 10, pct), null),
-            List.of());
+        RecordBuilder.copyOf(run)
+            .with(RunResult::run, 1)
+            .with(
+                RunResult::observed,
+                ResultParts.observations(List.of())
+                    .with(Observations::machine, new MachineUse(2, 10, pct, null))
+                    .build())
+            .with(RunResult::findings, List.of())
+            .build();
     Finding late = new Finding(Finding.Code.GENERATOR_LIMITED, "requests were sent late");
     return Summary.of(samples.row(ResultSamples.put(3), List.of(observed), late).build())
         .standing()
@@ -235,18 +236,7 @@ class SummaryTest {
     ResultSamples samples = new ResultSamples();
     Scenario put = OpenSamples.put(DriverKind.LEAN, 500, Arrival.CONSTANT);
     for (Target target : targets) {
-      Scenario scenario =
-          new Scenario(
-              put.members(),
-              put.driver(),
-              put.operation(),
-              null,
-              target,
-              put.load(),
-              put.data(),
-              put.warmup(),
-              put.measurement(),
-              put.timeout());
+      Scenario scenario = ScenarioBuilder.copyOf(put).target(target).build();
       samples.row(scenario, open.runs(samples, scenario, 4));
     }
     return samples.build();

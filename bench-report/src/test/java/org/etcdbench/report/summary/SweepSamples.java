@@ -4,10 +4,12 @@ import java.util.List;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 
 /** Writes with 1, 16, 64 and 128 clients, on 3 and on 7 members. */
 final class SweepSamples {
@@ -26,17 +28,10 @@ final class SweepSamples {
   static Scenario writes(int members, Load load, int valueBytes) {
     Scenario put = ResultSamples.put(members);
     Data data =
-        new Data(8, valueBytes, put.data().keySpace(), put.data().keyOrder(), put.data().seed());
-    return new Scenario(
-        members,
-        put.driver(),
-        put.operation(),
-        null,
-        put.target(),
-        load,
-        data,
-        put.warmup(),
-        put.measurement(),
-        put.timeout());
+        RecordBuilder.copyOf(put.data())
+            .with(Data::keySizeBytes, 8)
+            .with(Data::valueSizeBytes, valueBytes)
+            .build();
+    return ScenarioBuilder.copyOf(put).members(members).load(load).data(data).build();
   }
 }

@@ -12,6 +12,7 @@ import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.junit.jupiter.api.Test;
@@ -89,8 +90,9 @@ class WarningsTest {
         SizeSamples.of(cpus, 5).scenarios().stream()
             .map(
                 row ->
-                    new ScenarioResult(
-                        row.scenario(), row.runs(), new Verdict(List.of(inEveryTest)), row.cause()))
+                    RecordBuilder.copyOf(row)
+                        .with(ScenarioResult::verdict, new Verdict(List.of(inEveryTest)))
+                        .build())
             .toList());
   }
 }

@@ -17,10 +17,10 @@ import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.report.common.internal.ChangeFormat;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
-import org.etcdbench.report.compare.DifferenceText;
 import org.etcdbench.report.compare.Differences;
-import org.etcdbench.report.format.ComparisonText;
 import org.etcdbench.report.format.ReportFormats;
+import org.etcdbench.report.internal.view.run.ComparisonView;
+import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.RatioEstimate;
 import org.junit.jupiter.api.Test;
@@ -48,10 +48,7 @@ class WordsAndIntervalsTest {
       boolean significant = difference.shown() == Difference.Shown.DIFFERENT;
       Change change = Change.of(difference);
       for (String words :
-          List.of(
-              change.text(),
-              ChangeText.of(change, Metrics.QPS, "throughput"),
-              DifferenceText.cell(difference))) {
+          List.of(change.text(), ChangeText.of(change, Metrics.QPS, "throughput"))) {
         boolean denied = words.matches("no .*|same");
         boolean doubted = words.contains(ChangeFormat.MEANING) || words.endsWith(ChangeFormat.MARK);
         assertThat(denied || doubted).as("%s: %s", words, change).isEqualTo(!significant);
@@ -78,7 +75,6 @@ class WordsAndIntervalsTest {
   }
 
   @Test
-  @SuppressWarnings("deprecation")
   void noFormatDeniesADifferenceNextToAnIntervalThatShowsOne() throws IOException {
     List<MatchResult> ratios = new ArrayList<>();
     List<MatchResult> changes = new ArrayList<>();
@@ -96,8 +92,8 @@ class WordsAndIntervalsTest {
         DENIED_CHANGE.matcher(text).results().forEach(changes::add);
       }
       StringBuilder comparison = new StringBuilder();
-      new ComparisonText(List.of(result))
-          .write(Comparison.by(Comparison.mostTelling(result), result), comparison);
+      Comparison telling = Comparison.by(Comparison.mostTelling(result), result);
+      TerminalWriter.PLAIN.writeFull(ComparisonView.of(telling, List.of(result)), comparison);
       DENIED_RATIO
           .matcher(comparison.toString().replaceAll("\\s+", " "))
           .results()

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.RequestImpact;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.report.summary.DisturbedEvent;
 import org.junit.jupiter.api.Test;
@@ -28,11 +29,16 @@ class DisturbRowsTest {
         null,
         null,
         10.0,
-        true);
+        true,
+        null,
+        null);
   }
 
   private static List<String> row(RequestImpact impact) {
-    DisturbStep step = new DisturbStep("seen", "a change", null, 5, 0, List.of(impact), List.of());
+    DisturbStep step =
+        ResultParts.step("seen", "a change", 5, 0)
+            .with(DisturbStep::impacts, List.of(impact))
+            .build();
     return new DisturbRows(1).lines(new DisturbedEvent(List.of(step))).get(0);
   }
 

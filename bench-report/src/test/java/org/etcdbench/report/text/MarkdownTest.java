@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.List;
-import org.etcdbench.report.text.MarkdownTable.Column;
 import org.etcdbench.report.text.MarkdownTable.Style;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,8 +48,12 @@ class MarkdownTest {
 
   @Test
   void writesTables() throws IOException {
-    MarkdownTable table = new MarkdownTable(List.of(Column.text("a|b"), Column.figures("qps")));
-    table.add(List.of("put\nleader", "1.5"));
+    MarkdownTable table =
+        new MarkdownTable(
+            List.of(
+                new MarkdownTable.Column("a|b", MarkdownTable.Align.LEFT),
+                new MarkdownTable.Column("qps", MarkdownTable.Align.RIGHT)));
+    table.add(MarkdownTable.Style.PLAIN, List.of("put\nleader", "1.5"));
     table.add(Style.EMPHASIZED, List.of("", "0.50x"));
     table.add(Style.STRONG, List.of("<b>", "*"));
     StringBuilder text = new StringBuilder();
@@ -69,9 +72,13 @@ class MarkdownTest {
 
   @Test
   void refusesRowsThatDoNotFit() {
-    MarkdownTable table = new MarkdownTable(List.of(Column.text("a"), Column.text("b")));
+    MarkdownTable table =
+        new MarkdownTable(
+            List.of(
+                new MarkdownTable.Column("a", MarkdownTable.Align.LEFT),
+                new MarkdownTable.Column("b", MarkdownTable.Align.LEFT)));
 
-    assertThatThrownBy(() -> table.add(List.of("1")))
+    assertThatThrownBy(() -> table.add(MarkdownTable.Style.PLAIN, List.of("1")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("a row must have 2 cells, got: 1");
     assertThatThrownBy(() -> new MarkdownTable(List.of()))

@@ -5,15 +5,16 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.LatencySummary;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.ScenarioSummary;
 import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.summary.CapacitySamples;
 
@@ -54,9 +55,12 @@ public final class Nights {
             id,
             Status.COMPLETE,
             startedAt,
-            new ProfileSource("quick", "", List.of()),
+            ResultParts.profile("quick", "", List.of()),
             environment,
-            List.of(rows)));
+            List.of(rows),
+            null,
+            null,
+            null));
     return this;
   }
 
@@ -68,14 +72,11 @@ public final class Nights {
       add(tried);
       ResultSummary night = results.remove(results.size() - 1);
       results.add(
-          new ResultSummary(
-              night.id(),
-              night.status(),
-              night.startedAt(),
-              night.profile(),
-              night.environment(),
-              night.scenarios(),
-              List.of(CapacitySamples.search(3, holds, 1.05 * holds, 600))));
+          RecordBuilder.copyOf(night)
+              .with(
+                  ResultSummary::capacities,
+                  List.of(CapacitySamples.search(3, holds, 1.05 * holds, 600)))
+              .build());
     }
     return this;
   }
@@ -94,7 +95,8 @@ public final class Nights {
         latency,
         latency,
         null,
-        new Verdict(List.of(findings)));
+        new Verdict(List.of(findings)),
+        null);
   }
 
   public List<ResultSummary> results() {

@@ -13,6 +13,7 @@ import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ResultSummary;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.compare.RowPattern;
@@ -31,22 +32,7 @@ class TrendTest {
 
   private static Environment onCpu(String cpuModel) {
     Environment e = ResultSamples.environment("3.5.16");
-    return new Environment(
-        e.toolVersion(),
-        e.driver(),
-        e.driverDetail(),
-        e.cluster(),
-        e.etcdVersion(),
-        e.etcdOrigin(),
-        e.osName(),
-        e.osVersion(),
-        e.arch(),
-        cpuModel,
-        e.cpus(),
-        e.memoryBytes(),
-        e.jvm(),
-        e.jvmArgs(),
-        e.dataFileSystem());
+    return RecordBuilder.copyOf(e).with(Environment::cpuModel, cpuModel).build();
   }
 
   @Test
@@ -180,7 +166,7 @@ class TrendTest {
                 .environment(with(32, "17.0.15", "xfs"))
                 .add(10, PUT, 10));
 
-    assertThat(trend.beds())
+    assertThat(trend.series().stream().map(TrendSeries::bed).distinct())
         .extracting(TestBed::label)
         .containsExactlyInAnyOrder(
             "quick on 8 x Sample CPU, 16 GiB, Linux amd64, ext4, Java 17, local",
@@ -190,22 +176,11 @@ class TrendTest {
 
   private static Environment with(int memoryGib, String java, String fileSystem) {
     Environment e = ResultSamples.environment("3.5.16");
-    return new Environment(
-        e.toolVersion(),
-        e.driver(),
-        e.driverDetail(),
-        e.cluster(),
-        e.etcdVersion(),
-        e.etcdOrigin(),
-        e.osName(),
-        e.osVersion(),
-        e.arch(),
-        e.cpuModel(),
-        e.cpus(),
-        (long) memoryGib << 30,
-        "OpenJDK 64-Bit Server VM " + java,
-        e.jvmArgs(),
-        fileSystem);
+    return RecordBuilder.copyOf(e)
+        .with(Environment::memoryBytes, (long) memoryGib << 30)
+        .with(Environment::jvm, "OpenJDK 64-Bit Server VM " + java)
+        .with(Environment::dataFileSystem, fileSystem)
+        .build();
   }
 
   @Test
@@ -234,7 +209,7 @@ class TrendTest {
 
     assertThat(trend.series().get(0).changes()).hasSize(1);
     assertThat(trend.regressions()).hasSize(3);
-    assertThat(trend.measured()).isEqualTo(6);
+    assertThat(trend.series()).filteredOn(TrendSeries::current).hasSize(6);
   }
 
   @Test
@@ -244,7 +219,7 @@ class TrendTest {
 
     assertThat(trend.series().get(0).changes()).hasSize(1);
     assertThat(trend.regressions()).isEmpty();
-    assertThat(trend.measured()).isEqualTo(3);
+    assertThat(trend.series()).filteredOn(TrendSeries::current).hasSize(3);
   }
 
   /** Twelve nights, one of them 38% slower, followed by nine that are all 12.5% slower. */
@@ -359,7 +334,7 @@ class TrendTest {
               assertThat(series.latestConfirmed()).isPresent();
             });
     // nights that measured something else do not end a series
-    assertThat(trend.measured()).isEqualTo(trend.series().size());
+    assertThat(trend.series()).allMatch(TrendSeries::current);
     assertThat(TrendAnswer.of(trend).remarks().get(0).text())
         .matches(
             "Since 2026-02-10, writes to the leader are worse: capacity -2[45]%\\. It began .*");
@@ -374,13 +349,7 @@ class TrendTest {
   void rejectsIncompleteResults() {
     ResultSummary one = new Nights(0).add(1, PUT, 1).results().get(0);
     ResultSummary partial =
-        new ResultSummary(
-            one.id(),
-            Status.PARTIAL,
-            one.startedAt(),
-            one.profile(),
-            one.environment(),
-            one.scenarios());
+        RecordBuilder.copyOf(one).with(ResultSummary::status, Status.PARTIAL).build();
 
     assertThatThrownBy(() -> Trend.of(List.of(partial), TrendSettings.defaults()))
         .hasMessageContaining("PARTIAL");

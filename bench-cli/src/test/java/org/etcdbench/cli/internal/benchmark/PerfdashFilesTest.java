@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +13,7 @@ import org.HdrHistogram.Histogram;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Slo;
@@ -30,15 +30,7 @@ class PerfdashFilesTest {
     histogram.recordValue(ns);
     Latency one = Latency.of(histogram, ns, ns, ns);
     IterationResult iteration =
-        new IterationResult(
-            IterationResult.Kind.MEASUREMENT,
-            1,
-            Instant.EPOCH,
-            ns,
-            List.of(new OutcomeResult(Outcome.OK, one, one, null)),
-            Map.of(),
-            0,
-            null);
+        ResultParts.iteration(ns, List.of(new OutcomeResult(Outcome.OK, one, one, null))).build();
     ResultSamples samples = new ResultSamples();
     return samples.row(ResultSamples.put(3), List.of(samples.run(1, List.of(iteration))));
   }

@@ -79,12 +79,7 @@ public final class LocalClusters implements ClusterProvider {
     }
   }
 
-  static LocalClusters prepare(LocalSettings settings, Time time, Ports ports, DeathGuard guard)
-      throws ClusterException {
-    return prepare(settings, CpuLimits.NONE, time, ports, guard);
-  }
-
-  private static LocalClusters prepare(
+  static LocalClusters prepare(
       LocalSettings settings, CpuLimits limits, Time time, Ports ports, DeathGuard guard)
       throws ClusterException {
     LocalAccess access = LocalAccess.of(settings.secured(), List.of(), time);

@@ -28,7 +28,8 @@ class BinaryCacheTest {
         cache.install("from a test too", ANY, into -> Scripts.etcd(into.resolve("x"), "3.5.16"));
 
     assertThat(newer)
-        .isEqualTo(new EtcdBinary(dir.resolve("etcd/3.5.16/etcd"), "3.5.16", "from a test too"));
+        .isEqualTo(
+            new EtcdBinary(dir.resolve("etcd/3.5.16/etcd"), "3.5.16", "from a test too", null));
     assertThat(cache.versions()).hasToString("[3.5.16, 3.4.23]");
     assertThat(cache.versions().stream().map(cache::origin))
         .hasToString("[Optional[from a test too], Optional[from a test]]");
@@ -90,7 +91,7 @@ class BinaryCacheTest {
     List<Future<EtcdBinary>> results = threads.invokeAll(List.of(install, install));
     threads.shutdown();
 
-    EtcdBinary expected = new EtcdBinary(dir.resolve("etcd/3.5.16/etcd"), "3.5.16", "a race");
+    EtcdBinary expected = new EtcdBinary(dir.resolve("etcd/3.5.16/etcd"), "3.5.16", "a race", null);
     for (Future<EtcdBinary> result : results) {
       assertThat(result.get()).isEqualTo(expected);
     }

@@ -17,7 +17,7 @@ class CacheSourceTest {
     put(cache, "3.9.5");
 
     assertThat(source(cache).find(VersionPrefix.parse("")))
-        .isEqualTo(new EtcdBinary(newest, "3.10.1", "found in the cache"));
+        .isEqualTo(new EtcdBinary(newest, "3.10.1", "found in the cache", null));
   }
 
   @Test

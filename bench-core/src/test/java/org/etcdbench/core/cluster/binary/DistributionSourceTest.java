@@ -24,7 +24,8 @@ class DistributionSourceTest {
             new EtcdBinary(
                 dir.resolve("cache/etcd/3.4.23/etcd"),
                 "3.4.23",
-                "unpacked from the distribution's package etcd-server 3.4.23-4+b4"));
+                "unpacked from the distribution's package etcd-server 3.4.23-4+b4",
+                null));
     assertThat(progress)
         .containsExactly(
             "looking for the package etcd-server in this machine's package lists",

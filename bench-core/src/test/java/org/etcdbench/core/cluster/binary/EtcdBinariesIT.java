@@ -57,7 +57,8 @@ class EtcdBinariesIT {
   @Test
   void fetchesTheDefaultVersionForTwoAtOnce(@TempDir Path dir) throws Exception {
     Map<String, String> environment = environment(dir);
-    Callable<EtcdBinary> resolve = () -> binaries(environment, dir).resolve(BinaryRequest.any());
+    Callable<EtcdBinary> resolve =
+        () -> binaries(environment, dir).resolve(new BinaryRequest(null, ""));
     ExecutorService threads = Executors.newFixedThreadPool(2);
     List<Future<EtcdBinary>> results = threads.invokeAll(List.of(resolve, resolve));
     threads.shutdown();

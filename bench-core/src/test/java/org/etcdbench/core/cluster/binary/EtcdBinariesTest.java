@@ -35,8 +35,8 @@ class EtcdBinariesTest {
         Map.of("PATH", dir.resolve("bin").toString(), "ETCD_BENCH_ETCD", variable.toString());
 
     assertThat(binaries(both, dir).resolve(new BinaryRequest(option, "")).path()).isEqualTo(option);
-    assertThat(binaries(both, dir).resolve(BinaryRequest.any()))
-        .isEqualTo(new EtcdBinary(variable, "9.0.2", "named by ETCD_BENCH_ETCD"));
+    assertThat(binaries(both, dir).resolve(new BinaryRequest(null, "")))
+        .isEqualTo(new EtcdBinary(variable, "9.0.2", "named by ETCD_BENCH_ETCD", null));
     BinaryRequest nine = new BinaryRequest(null, "9");
     assertThat(binaries(path, dir).resolve(nine).path()).isEqualTo(onPath);
     assertThat(binaries(Map.of(), dir).resolve(nine).path()).isEqualTo(cached);
@@ -80,8 +80,9 @@ class EtcdBinariesTest {
     Scripts.etcd(dir.resolve("cache/etcd/3.5.99/etcd"), "3.5.99");
     Path wanted = Scripts.etcd(dir.resolve("cache/etcd/3.5.16/etcd"), "3.5.16");
 
-    assertThat(binaries(path(dir), dir).resolve(BinaryRequest.any()))
-        .isEqualTo(new EtcdBinary(wanted, EtcdBinaries.DEFAULT_VERSION, "found in the cache"));
+    assertThat(binaries(path(dir), dir).resolve(new BinaryRequest(null, "")))
+        .isEqualTo(
+            new EtcdBinary(wanted, EtcdBinaries.DEFAULT_VERSION, "found in the cache", null));
   }
 
   @Test
@@ -90,7 +91,8 @@ class EtcdBinariesTest {
     Scripts.etcd(dir.resolve("cache/etcd/3.5.30/etcd"), "3.5.30");
     EtcdBinaries binaries = binaries(path(dir), dir);
 
-    assertThat(binaries.resolveForCompaction(BinaryRequest.any()).version()).isEqualTo("3.5.30");
+    assertThat(binaries.resolveForCompaction(new BinaryRequest(null, "")).version())
+        .isEqualTo("3.5.30");
     assertThat(binaries.resolveForCompaction(new BinaryRequest(null, "3.5.16")).version())
         .isEqualTo("3.5.16");
   }
@@ -101,7 +103,7 @@ class EtcdBinariesTest {
     DistributionSourceTest.apt(
         dir, "echo 'etcd-server | 3.5.30-1 | http://example.org forky/main Packages'");
 
-    assertThat(binaries(path(dir), dir).resolveForCompaction(BinaryRequest.any()).version())
+    assertThat(binaries(path(dir), dir).resolveForCompaction(new BinaryRequest(null, "")).version())
         .isEqualTo("3.5.30");
     assertThat(VersionPrefix.COMPACTION_FIXED.matches("3.5.18")).isFalse();
     assertThat(VersionPrefix.COMPACTION_FIXED.matches("3.5.19")).isTrue();
@@ -111,7 +113,7 @@ class EtcdBinariesTest {
   void compactionReportsAFallbackToAVersionWithTheBug(@TempDir Path dir) throws Exception {
     Scripts.etcd(dir.resolve("bin/etcd"), "3.5.16");
 
-    assertThat(binaries(path(dir), dir).resolveForCompaction(BinaryRequest.any()).notice())
+    assertThat(binaries(path(dir), dir).resolveForCompaction(new BinaryRequest(null, "")).notice())
         .startsWith("using etcd 3.5.16 instead of 3.5.30, which could not be fetched");
   }
 
@@ -121,7 +123,7 @@ class EtcdBinariesTest {
     Scripts.etcd(dir.resolve("cache/etcd/3.4.23/etcd"), "3.4.23");
     Path newest = Scripts.etcd(dir.resolve("cache/etcd/3.5.10/etcd"), "3.5.10");
 
-    assertThat(binaries(path(dir), dir).resolve(BinaryRequest.any()))
+    assertThat(binaries(path(dir), dir).resolve(new BinaryRequest(null, "")))
         .isEqualTo(
             new EtcdBinary(
                 newest,
@@ -139,7 +141,7 @@ class EtcdBinariesTest {
     DistributionSourceTest.apt(
         dir, "echo 'etcd-server | 3.5.30-1 | http://example.org trixie/main Packages'");
 
-    EtcdBinary found = binaries(path(dir), dir).resolve(BinaryRequest.any());
+    EtcdBinary found = binaries(path(dir), dir).resolve(new BinaryRequest(null, ""));
 
     assertThat(found.version()).isEqualTo("3.5.30");
     assertThat(found.notice())
@@ -150,7 +152,7 @@ class EtcdBinariesTest {
   void usesAnUnmaintainedVersionAsALastResort(@TempDir Path dir) throws Exception {
     Path old = Scripts.etcd(dir.resolve("bin/etcd"), "3.4.23");
 
-    EtcdBinary found = binaries(path(dir), dir).resolve(BinaryRequest.any());
+    EtcdBinary found = binaries(path(dir), dir).resolve(new BinaryRequest(null, ""));
 
     assertThat(found.path()).isEqualTo(old);
     assertThat(found.notice()).startsWith("using etcd 3.4.23 instead of 3.5.16, ");
@@ -161,11 +163,11 @@ class EtcdBinariesTest {
     Scripts.etcd(dir.resolve("bin/etcd"), "3.4.23");
     Files.createSymbolicLink(dir.resolve("bin/tar"), Components.program("tar"));
     EtcdBinaries binaries = binaries(path(dir), dir);
-    binaries.resolve(BinaryRequest.any());
+    binaries.resolve(new BinaryRequest(null, ""));
     assertThat(steps).containsExactly("fetching http://127.0.0.1:1/v3.5.16/SHA256SUMS");
 
     time.advance(Duration.ofMinutes(12));
-    assertThat(binaries.resolve(BinaryRequest.any()).notice())
+    assertThat(binaries.resolve(new BinaryRequest(null, "")).notice())
         .startsWith(
             "using etcd 3.4.23 instead of 3.5.16, which could not be fetched 12 min ago (next"
                 + " attempt in 48 min): the distribution's package etcd-server: apt-get is not on the PATH;"
@@ -173,7 +175,7 @@ class EtcdBinariesTest {
     assertThat(steps).hasSize(1);
 
     time.advance(Duration.ofMinutes(48));
-    binaries.resolve(BinaryRequest.any());
+    binaries.resolve(new BinaryRequest(null, ""));
     assertThat(steps).hasSize(2);
   }
 
@@ -184,7 +186,7 @@ class EtcdBinariesTest {
     EtcdBinaries binaries = binaries(path(dir), dir);
 
     for (int i = 0; i < 2; i++) {
-      assertThatThrownBy(() -> binaries.resolve(BinaryRequest.any()))
+      assertThatThrownBy(() -> binaries.resolve(new BinaryRequest(null, "")))
           .isInstanceOf(EtcdNotFoundException.class)
           .hasMessageContaining(
               "allow access to github.com to download the upstream release v3.5.16");
@@ -213,7 +215,7 @@ class EtcdBinariesTest {
     Map<String, String> environment =
         Map.of("PATH", dir.resolve("bin").toString(), "ETCD_BENCH_ETCD", none.toString());
 
-    assertThatThrownBy(() -> binaries(environment, dir).resolve(BinaryRequest.any()))
+    assertThatThrownBy(() -> binaries(environment, dir).resolve(new BinaryRequest(null, "")))
         .isInstanceOf(EtcdNotFoundException.class)
         .hasMessage("ETCD_BENCH_ETCD: " + none + " does not exist");
   }

@@ -17,7 +17,7 @@ class ExplicitSourceTest {
     Path etcd = Scripts.etcd(dir.resolve("my-etcd"), "9.9.9");
 
     assertThat(source(etcd).find(VersionPrefix.parse("9.9")))
-        .isEqualTo(new EtcdBinary(etcd, "9.9.9", "named by --etcd"));
+        .isEqualTo(new EtcdBinary(etcd, "9.9.9", "named by --etcd", null));
   }
 
   @Test

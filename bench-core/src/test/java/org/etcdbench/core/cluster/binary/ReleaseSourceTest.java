@@ -60,7 +60,8 @@ class ReleaseSourceTest {
             new EtcdBinary(
                 dir.resolve("cache/etcd/9.9.9/etcd"),
                 "9.9.9",
-                "unpacked from the upstream release v9.9.9"));
+                "unpacked from the upstream release v9.9.9",
+                null));
     assertThat(kept(dir)).containsExactly("9.9.9");
   }
 

@@ -16,7 +16,7 @@ class SearchPathSourceTest {
     Path second = Scripts.etcd(dir.resolve("b/etcd"), "3.5.16");
 
     assertThat(source(dir).find(VersionPrefix.parse("3.5")))
-        .isEqualTo(new EtcdBinary(second, "3.5.16", "found on the PATH"));
+        .isEqualTo(new EtcdBinary(second, "3.5.16", "found on the PATH", null));
   }
 
   @Test

@@ -17,6 +17,7 @@ import org.etcdbench.core.JavaProcess;
 import org.etcdbench.core.affinity.GeneratorCpus;
 import org.etcdbench.core.observe.HostProbe;
 import org.etcdbench.core.result.CpuTopology;
+import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
@@ -33,7 +34,7 @@ class CpuLimitsIT {
 
   private static CpuLimits limits() throws InterruptedException {
     try {
-      return CpuLimits.prepare(SHARE, 7, Time.SYSTEM);
+      return CpuLimits.prepare(CpuDemand.of(SHARE, 7), Time.SYSTEM);
     } catch (IllegalArgumentException e) {
       Assumptions.abort("no limits here: " + e.getMessage());
       throw e;
@@ -109,7 +110,7 @@ class CpuLimitsIT {
   void stillCountsTheMachinesCpusWhileTheGeneratorIsPinned() throws Exception {
     int cpus = Runtime.getRuntime().availableProcessors();
     List<Integer> allowed = CpuList.HERE.allowed("self");
-    try (CpuLimits limits = CpuLimits.prepare(new CpuShare.Cpus(1), 1, Time.SYSTEM)) {
+    try (CpuLimits limits = CpuLimits.prepare(CpuDemand.of(new CpuShare.Cpus(1), 1), Time.SYSTEM)) {
       Assumptions.assumeTrue(limits instanceof DedicatedCpus, "too few cores to dedicate one");
 
       assertThat(CpuList.HERE.allowed("self")).hasSizeLessThan(allowed.size());
@@ -122,7 +123,7 @@ class CpuLimitsIT {
 
   @Test
   void runsAllMembersOnAMembersCpuWhileTheGeneratorIsPinned() throws Exception {
-    try (CpuLimits limits = CpuLimits.prepare(new CpuShare.Cpus(1), 1, Time.SYSTEM)) {
+    try (CpuLimits limits = CpuLimits.prepare(CpuDemand.of(new CpuShare.Cpus(1), 1), Time.SYSTEM)) {
       Assumptions.assumeTrue(limits instanceof DedicatedCpus, "too few cores to dedicate one");
 
       assertThat(cpusOfAMember(CpuLimits.oneCpu().orElseThrow()))
@@ -160,7 +161,7 @@ class CpuLimitsIT {
 
   /** Starts a CPU-limited process, prints its ID, and waits to be killed. */
   public static void main(String[] args) throws Exception {
-    CpuLimits limits = CpuLimits.prepare(SHARE, 7, Time.SYSTEM);
+    CpuLimits limits = CpuLimits.prepare(CpuDemand.of(SHARE, 7), Time.SYSTEM);
     Process member =
         new ProcessBuilder(limits.within("b", 0, SLEEPS))
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -172,7 +173,9 @@ class CpuLimitsIT {
   @Test
   void refusesMoreCpusThanThereAre() {
     assertThatThrownBy(
-            () -> CpuLimits.prepare(new CpuShare.Cpus(1_000_000), 1, Time.SYSTEM).close())
+            () ->
+                CpuLimits.prepare(CpuDemand.of(new CpuShare.Cpus(1_000_000), 1), Time.SYSTEM)
+                    .close())
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith("member-cpus must be <= ");
   }

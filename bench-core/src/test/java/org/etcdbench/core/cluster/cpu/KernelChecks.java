@@ -12,8 +12,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterChanges;
+import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.local.LocalClusters;
-import org.etcdbench.core.cluster.local.LocalSettings;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.observe.HostProbe;
 import org.etcdbench.core.observe.MachineProbe;
@@ -51,7 +51,7 @@ final class KernelChecks {
 
   private static void twoClustersAtOnce(String mechanism) throws Exception {
     ExecutorService threads = Executors.newFixedThreadPool(2);
-    try (CpuLimits limits = CpuLimits.prepare(TENTH, 3, Time.SYSTEM)) {
+    try (CpuLimits limits = CpuLimits.prepare(CpuDemand.of(TENTH, 3), Time.SYSTEM)) {
       expect("means", limits.memberCpus().how(), "limited to 4 ms per 40 ms by " + mechanism);
       List<Callable<String>> clusters = List.of(() -> held(limits, "a"), () -> held(limits, "b"));
       for (Future<String> cluster : threads.invokeAll(clusters)) {
@@ -126,7 +126,7 @@ final class KernelChecks {
   }
 
   private static void killed() throws Exception {
-    CpuLimits limits = CpuLimits.prepare(TENTH, 1, Time.SYSTEM);
+    CpuLimits limits = CpuLimits.prepare(CpuDemand.of(TENTH, 1), Time.SYSTEM);
     Process member = Sleeper.start(limits, "a", 0);
     limits.hold("a");
     expect("quota before the kill", quota(member.pid()), "4000 40000 4000");
@@ -134,7 +134,7 @@ final class KernelChecks {
   }
 
   private static void refused() throws InterruptedException {
-    try (CpuLimits limits = CpuLimits.prepare(TENTH, 1, Time.SYSTEM)) {
+    try (CpuLimits limits = CpuLimits.prepare(CpuDemand.of(TENTH, 1), Time.SYSTEM)) {
       throw new AssertionError("expected a refusal, got: " + limits.memberCpus());
     } catch (IllegalArgumentException e) {
       System.out.println("ok  refused: " + e.getMessage());
@@ -145,9 +145,9 @@ final class KernelChecks {
   private static LocalClusters clusters(CpuShare share) throws Exception {
     Path work = Files.createTempDirectory("kernels");
     return LocalClusters.prepare(
-        new LocalSettings(
+        EtcdForTests.plain(
             Path.of("/usr/bin/etcd"), "Debian", List.of(), work, work.resolve("logs")),
-        CpuLimits.prepare(share, 2, Time.SYSTEM),
+        CpuLimits.prepare(CpuDemand.of(share, 2), Time.SYSTEM),
         Time.SYSTEM);
   }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.ListedMember;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.ResultParts;
 import org.junit.jupiter.api.Test;
 
 class DownAdviceTest {
@@ -16,8 +17,10 @@ class DownAdviceTest {
           .toList();
 
   private static MemberStatus up(int n, String... errors) {
-    return new MemberStatus(
-        "m" + n, "http://m" + n, "a" + n, "3.5.16", false, n > 3, 2, 9, 9, 1, 1, List.of(errors));
+    return ResultParts.member("m" + n, "http://m" + n, "a" + n)
+        .with(MemberStatus::learner, n > 3)
+        .with(MemberStatus::errors, List.of(errors))
+        .build();
   }
 
   private static String advice(List<MemberStatus> statuses, String... down) {

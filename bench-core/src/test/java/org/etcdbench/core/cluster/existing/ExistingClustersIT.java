@@ -30,7 +30,6 @@ import org.etcdbench.core.cluster.RawEtcd;
 import org.etcdbench.core.cluster.SharedHost;
 import org.etcdbench.core.cluster.binary.VersionPrefix;
 import org.etcdbench.core.cluster.local.LocalClusters;
-import org.etcdbench.core.cluster.local.LocalSettings;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.observe.metrics.FactsFromMetrics;
 import org.etcdbench.core.result.ClusterSnapshot;
@@ -100,7 +99,7 @@ class ExistingClustersIT {
   void findsSizeAndNamesOfTheMembers() throws Exception {
     ExistingClusters clusters = existing(urls(cluster));
 
-    assertThat(clusters.size()).isEqualTo(3);
+    assertThat(clusters.listed()).hasSize(3);
     assertThat(clusters.names()).containsExactly("m1", "m2", "m3");
     assertThat(clusters.describe()).startsWith("existing members at http://127.0.0.1:");
   }
@@ -109,7 +108,7 @@ class ExistingClustersIT {
   void countsMembersWithoutAnEndpoint() throws Exception {
     ExistingClusters clusters = existing(urls(cluster).subList(1, 2));
 
-    assertThat(clusters.size()).isEqualTo(3);
+    assertThat(clusters.listed()).hasSize(3);
     assertThat(clusters.names()).containsExactly("m2");
   }
 
@@ -157,7 +156,9 @@ class ExistingClustersIT {
   @Test
   void keepsItsKeysOnRequestAndReusesThePrefix() throws Exception {
     ExistingClusters keeping =
-        existing(new ExistingSettings(urls(cluster), runId, true, Set.of(), 0, 0));
+        existing(
+            new ExistingSettings(
+                urls(cluster), runId, true, Set.of(), 0, 0, VersionPrefix.ANY, null));
     try (Cluster opened = keeping.open(3, "r1")) {
       prefill(opened, 1);
     }
@@ -227,7 +228,7 @@ class ExistingClustersIT {
     try (ServerSocket socket = new ServerSocket(0, 9, InetAddress.getLoopbackAddress())) {
       URI silent = URI.create("http://127.0.0.1:" + socket.getLocalPort());
 
-      assertThatThrownBy(existing(List.of(silent))::size)
+      assertThatThrownBy(existing(List.of(silent))::statuses)
           .hasMessageContainingAll(silent.toString(), "no response within the deadline");
     }
   }
@@ -309,7 +310,7 @@ class ExistingClustersIT {
 
   private LocalClusters secondCluster(Path workRoot, Path etcd, String... args) throws Exception {
     return LocalClusters.prepare(
-        new LocalSettings(etcd, "of a test", List.of(args), workRoot, workRoot.resolve("failed")),
+        EtcdForTests.plain(etcd, "of a test", List.of(args), workRoot, workRoot.resolve("failed")),
         Time.SYSTEM);
   }
 
@@ -333,7 +334,8 @@ class ExistingClustersIT {
       awaitLost(theirs.endpoints(), victim);
       refuses(existing(named), "member " + victim + " (", "is not healthy", "lost the connection");
       ExistingSettings allowing =
-          new ExistingSettings(named, runId, false, Set.of(Allowance.UNREACHABLE), 0, 0);
+          new ExistingSettings(
+              named, runId, false, Set.of(Allowance.UNREACHABLE), 0, 0, VersionPrefix.ANY, null);
       refuses(
           existing(allowing), "is not healthy", "even with --allow-unreachable", "member remove");
       // without metrics, peer connectivity is unknown
@@ -392,7 +394,14 @@ class ExistingClustersIT {
       refuses(
           existing(
               new ExistingSettings(
-                  urls, runId, false, Set.of(), ExistingSettings.MODERATE_HASH_BYTES, 16 * mib)),
+                  urls,
+                  runId,
+                  false,
+                  Set.of(),
+                  ExistingSettings.MODERATE_HASH_BYTES,
+                  16 * mib,
+                  VersionPrefix.ANY,
+                  null)),
           "this run will add about 16.0 MiB",
           "--allow-growth");
       for (int n = 0; theirs.control().statuses().get(0).dbSizeBytes() <= 13 * mib; n++) {
@@ -426,7 +435,14 @@ class ExistingClustersIT {
           "--allow-mixed-versions");
       existing(
               new ExistingSettings(
-                  urls(theirs), runId, false, Set.of(Allowance.MIXED_VERSIONS), 0, 0))
+                  urls(theirs),
+                  runId,
+                  false,
+                  Set.of(Allowance.MIXED_VERSIONS),
+                  0,
+                  0,
+                  VersionPrefix.ANY,
+                  null))
           .open(3, "allowed")
           .close();
     }
@@ -444,7 +460,7 @@ class ExistingClustersIT {
 
   private ExistingSettings ofVersion(String version) {
     return new ExistingSettings(
-        urls(cluster), runId, false, Set.of(), 0, 0, VersionPrefix.parse(version));
+        urls(cluster), runId, false, Set.of(), 0, 0, VersionPrefix.parse(version), null);
   }
 
   /** The worst case for cleanup: the first member tried is connected but stalled. */
@@ -478,7 +494,8 @@ class ExistingClustersIT {
 
   @Test
   void doesNotHashADatabaseAboveTheLimit() throws Exception {
-    ExistingSettings small = new ExistingSettings(urls(cluster), runId, false, Set.of(), 1, 0);
+    ExistingSettings small =
+        new ExistingSettings(urls(cluster), runId, false, Set.of(), 1, 0, VersionPrefix.ANY, null);
     try (Cluster opened = existing(small).open(3, "r1")) {
       ClusterSnapshot snapshot = opened.snapshot(true);
       assertThat(snapshot.data()).isEmpty();

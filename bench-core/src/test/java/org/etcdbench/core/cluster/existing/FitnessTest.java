@@ -11,6 +11,7 @@ import org.etcdbench.core.cluster.binary.VersionPrefix;
 import org.etcdbench.core.cluster.internal.GrowthAdvice;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.member.ActiveAlarm;
 import org.etcdbench.core.result.member.MemberEntry;
 import org.junit.jupiter.api.Test;
@@ -24,19 +25,11 @@ class FitnessTest {
 
   private static MemberStatus member(String name, String version, long mib, long quotaMib) {
     MemberStatus status =
-        new MemberStatus(
-            name,
-            "http://" + name + ":2379",
-            "id-" + name,
-            version,
-            false,
-            false,
-            2,
-            9,
-            9,
-            mib * MIB,
-            mib * MIB,
-            List.of());
+        ResultParts.member(name, "http://" + name + ":2379", "id-" + name)
+            .with(MemberStatus::version, version)
+            .with(MemberStatus::dbSizeBytes, mib * MIB)
+            .with(MemberStatus::dbSizeInUseBytes, mib * MIB)
+            .build();
     return quotaMib == 0 ? status : status.withQuota(quotaMib * MIB);
   }
 

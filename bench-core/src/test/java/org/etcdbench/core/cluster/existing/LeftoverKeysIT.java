@@ -26,7 +26,7 @@ import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.driver.Completion;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
-import org.etcdbench.core.driver.DriverSettings;
+import org.etcdbench.core.driver.DriverSamples;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.scenario.DriverKind;
@@ -86,7 +86,7 @@ class LeftoverKeysIT {
     Endpoint follower = follower();
     ProcessHandle process = EtcdProcesses.member(EtcdForTests.workRoot(NAME), follower.member());
     try (Cluster opened = open(cluster, "20260101T000000Z-it-r1");
-        Driver driver = Drivers.open(kind, new DriverSettings(Duration.ofSeconds(30)));
+        Driver driver = Drivers.open(kind, DriverSamples.settings(Duration.ofSeconds(30)));
         Connection connection = driver.connect(follower)) {
       connection.ready().toCompletableFuture().get(10, TimeUnit.SECONDS);
       long before = raw.revision();

@@ -3,6 +3,8 @@ package org.etcdbench.core.cluster.local;
 import java.nio.file.Path;
 import java.util.List;
 import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.core.cluster.cpu.CpuLimits;
 import org.etcdbench.core.time.Time;
 
 /**
@@ -17,10 +19,11 @@ final class ClusterOwnerMain {
   /** Takes the etcd binary, the work root, the guard's name and the number of members. */
   public static void main(String[] args) throws Exception {
     LocalSettings settings =
-        new LocalSettings(
+        EtcdForTests.plain(
             Path.of(args[0]), "a test", List.of(), Path.of(args[1]), Path.of(args[1], "failed"));
     DeathGuard guard = DeathGuard.valueOf(args[2]);
-    try (LocalClusters clusters = LocalClusters.prepare(settings, Time.SYSTEM, Ports.FREE, guard);
+    try (LocalClusters clusters =
+            LocalClusters.prepare(settings, CpuLimits.NONE, Time.SYSTEM, Ports.FREE, guard);
         Cluster cluster = clusters.open(Integer.parseInt(args[3]), "held")) {
       System.out.println(cluster.endpoints().isEmpty() ? "no members" : READY);
       System.in.read();

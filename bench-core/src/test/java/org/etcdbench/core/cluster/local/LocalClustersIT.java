@@ -24,9 +24,9 @@ import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.EtcdProcesses;
 import org.etcdbench.core.cluster.MemberControl;
 import org.etcdbench.core.cluster.RawEtcd;
+import org.etcdbench.core.cluster.cpu.CpuLimits;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.MemberStatus;
-import org.etcdbench.core.scenario.MemberMachine;
 import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.tier.Components;
 import org.etcdbench.core.tier.EachEtcdVersion;
@@ -159,7 +159,8 @@ class LocalClustersIT {
       picks.add(List.of(Ports.FREE.pick(1).get(0), peer.getLocalPort()));
       Ports ports = count -> picks.isEmpty() ? Ports.FREE.pick(count) : picks.remove();
       try (LocalClusters clusters =
-              LocalClusters.prepare(settings, Time.SYSTEM, ports, DeathGuard.best());
+              LocalClusters.prepare(
+                  settings, CpuLimits.NONE, Time.SYSTEM, ports, DeathGuard.best());
           Cluster cluster = clusters.open(1, "third-try")) {
         assertThat(picks).isEmpty();
         assertThat(cluster.control().statuses()).allMatch(MemberStatus::answered);
@@ -185,16 +186,9 @@ class LocalClustersIT {
                 .formatted(EtcdForTests.any().path()));
     Files.setPosixFilePermissions(slow, PosixFilePermissions.fromString("rwx------"));
     LocalSettings settings =
-        new LocalSettings(
-            slow,
-            "test",
-            List.of(),
-            workRoot,
-            workRoot.resolve("failed"),
-            null,
-            MemberMachine.SHARED);
+        EtcdForTests.plain(slow, "test", List.of(), workRoot, workRoot.resolve("failed"));
     try (LocalClusters clusters =
-            LocalClusters.prepare(settings, Time.SYSTEM, ports, DeathGuard.best());
+            LocalClusters.prepare(settings, CpuLimits.NONE, Time.SYSTEM, ports, DeathGuard.best());
         Cluster other = clusters.open(1, "other")) {
       picks.add(List.of(other.endpoints().get(0).uri().getPort(), Ports.FREE.pick(1).get(0)));
 
@@ -246,7 +240,7 @@ class LocalClustersIT {
             return picked;
           };
       try (LocalClusters clusters =
-              LocalClusters.prepare(far, Time.SYSTEM, ports, DeathGuard.best());
+              LocalClusters.prepare(far, CpuLimits.NONE, Time.SYSTEM, ports, DeathGuard.best());
           Cluster cluster = clusters.open(3, "apart")) {
         assertThat(counts).as("a port was taken, then not").containsExactly(9, 9);
         assertThat(cluster.control().statuses()).allMatch(MemberStatus::answered);
@@ -257,7 +251,11 @@ class LocalClustersIT {
 
   private LocalClusters prepare(Ports ports, DeathGuard guard) throws Exception {
     return LocalClusters.prepare(
-        EtcdForTests.settings(EtcdForTests.any(), workRoot), Time.SYSTEM, ports, guard);
+        EtcdForTests.settings(EtcdForTests.any(), workRoot),
+        CpuLimits.NONE,
+        Time.SYSTEM,
+        ports,
+        guard);
   }
 
   private static ServerSocket occupy() throws IOException {
@@ -331,8 +329,8 @@ class LocalClustersIT {
 
   private LocalClusters clustersOf(Path etcd, DeathGuard guard) throws ClusterException {
     LocalSettings settings =
-        new LocalSettings(etcd, "a test", List.of(), workRoot, logs.resolve("failed"));
-    return LocalClusters.prepare(settings, Time.SYSTEM, Ports.FREE, guard);
+        EtcdForTests.plain(etcd, "a test", List.of(), workRoot, logs.resolve("failed"));
+    return LocalClusters.prepare(settings, CpuLimits.NONE, Time.SYSTEM, Ports.FREE, guard);
   }
 
   @ParameterizedTest

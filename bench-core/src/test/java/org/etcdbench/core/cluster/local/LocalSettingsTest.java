@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
+import org.etcdbench.core.cluster.EtcdForTests;
 import org.junit.jupiter.api.Test;
 
 class LocalSettingsTest {
   private static OptionalLong quota(String... args) {
-    return new LocalSettings(Path.of("etcd"), "", List.of(args), Path.of("w"), Path.of("f"))
+    return EtcdForTests.plain(Path.of("etcd"), "", List.of(args), Path.of("w"), Path.of("f"))
         .quotaBytes();
   }
 

@@ -35,7 +35,7 @@ class StandingClustersIT {
   @TempDir private Path files;
 
   private StandingClusters clusters() {
-    return new StandingClusters(files, Time.SYSTEM);
+    return new StandingClusters(files, Time.SYSTEM, cluster -> {});
   }
 
   private LocalSettings settings(String... args) throws Exception {
@@ -149,7 +149,7 @@ class StandingClustersIT {
   void neverEndsAProcessThatGotAMembersIdLater() throws Exception {
     Process stranger = new ProcessBuilder("sleep", "60").start();
     try {
-      write(new StandingMember("m1", URI.create("http://127.0.0.1:1"), stranger.pid()));
+      write(new StandingMember("m1", URI.create("http://127.0.0.1:1"), stranger.pid(), null));
 
       assertThat(clusters().find("mine").orElseThrow().running()).isZero();
       assertThat(clusters().down("mine")).isPresent();

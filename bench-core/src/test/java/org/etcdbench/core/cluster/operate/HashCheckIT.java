@@ -23,12 +23,12 @@ import java.util.stream.IntStream;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.EtcdForTests;
-import org.etcdbench.core.cluster.MemberChannels;
 import org.etcdbench.core.cluster.MemberLink;
 import org.etcdbench.core.cluster.MemberLinks;
 import org.etcdbench.core.cluster.RawEtcd;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.driver.GrpcChannels;
 import org.etcdbench.core.driver.Tokens;
 import org.etcdbench.core.result.member.DataHashes;
 import org.etcdbench.core.result.member.MemberHash;
@@ -59,7 +59,8 @@ class HashCheckIT {
   private static DataHashes check(Cluster cluster, HashObserver observer)
       throws InterruptedException {
     List<Endpoint> endpoints = cluster.endpoints();
-    List<ManagedChannel> channels = MemberChannels.open(endpoints, Access.OPEN.tls(), Tokens.NONE);
+    List<ManagedChannel> channels =
+        endpoints.stream().map(new GrpcChannels(Access.OPEN.tls(), Tokens.NONE)::open).toList();
     List<MemberLink> links =
         IntStream.range(0, endpoints.size())
             .mapToObj(

@@ -13,7 +13,6 @@ import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.EtcdProcesses;
 import org.etcdbench.core.cluster.MemberAddress;
 import org.etcdbench.core.cluster.local.LocalClusters;
-import org.etcdbench.core.cluster.local.LocalSettings;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.DataHashes;
@@ -66,7 +65,7 @@ class SharedUrlIT {
     Files.setPosixFilePermissions(etcd, PosixFilePermissions.fromString("rwx------"));
     clusters =
         LocalClusters.prepare(
-            new LocalSettings(etcd, "of a test", List.of(), workRoot, workRoot.resolve("failed")),
+            EtcdForTests.plain(etcd, "of a test", List.of(), workRoot, workRoot.resolve("failed")),
             Time.SYSTEM);
     cluster = clusters.open(3, "shared");
     shared.leadTo(urls().subList(0, 1));

@@ -39,7 +39,7 @@ class RelayTest {
     relay = Relay.start(new PeerDelay(ROUND_TRIP, Duration.ZERO), Time.SYSTEM);
     member = new ServerSocket(0, 50, LOOPBACK);
     port = FreePorts.next();
-    passage = relay.open(List.of(new Relay.Way(port, member.getLocalPort())));
+    passage = relay.open(List.of(new Relay.Way(port, member.getLocalPort(), Duration.ZERO)));
   }
 
   @AfterEach
@@ -180,7 +180,9 @@ class RelayTest {
     assertThatThrownBy(
             () ->
                 relay.open(
-                    List.of(new Relay.Way(free, 1), new Relay.Way(member.getLocalPort(), 1))))
+                    List.of(
+                        new Relay.Way(free, 1, Duration.ZERO),
+                        new Relay.Way(member.getLocalPort(), 1, Duration.ZERO))))
         .isInstanceOf(IOException.class)
         .hasMessageStartingWith("port " + member.getLocalPort() + ": ");
 

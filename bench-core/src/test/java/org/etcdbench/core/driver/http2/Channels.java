@@ -39,7 +39,7 @@ final class Channels implements Dialer, AutoCloseable {
             new Ticks(clock.eventLoop(), TIMEOUT),
             new LoopBuffers(),
             this,
-            new Peer("member:2379", false, maxStreams),
+            new Peer("member:2379", false, maxStreams, () -> null),
             outage,
             seed);
     made.open();

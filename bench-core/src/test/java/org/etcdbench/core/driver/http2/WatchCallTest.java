@@ -33,7 +33,7 @@ class WatchCallTest implements Dialer {
           clock.eventLoop(),
           new LoopBuffers(),
           this,
-          new Peer("member:2379", false, Peer.ALL_STREAMS),
+          new Peer("member:2379", false, Peer.ALL_STREAMS, () -> null),
           new Recorded());
 
   private final class Recorded extends WatchCall {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
-import org.etcdbench.core.driver.DriverSettings;
+import org.etcdbench.core.driver.DriverSamples;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.tier.TimingTest;
@@ -49,7 +49,7 @@ class DriverAccuracyIT {
   @BeforeEach
   void connect() throws Exception {
     server = ProgrammedServer.start(Programs.prompt());
-    driver = Drivers.open(kind, new DriverSettings(Duration.ofSeconds(30)));
+    driver = Drivers.open(kind, DriverSamples.settings(Duration.ofSeconds(30)));
     connection = driver.connect(server.endpoint());
     connection.ready().toCompletableFuture().get(30, TimeUnit.SECONDS);
     Timed.puts(connection, 1, WARM_UP);

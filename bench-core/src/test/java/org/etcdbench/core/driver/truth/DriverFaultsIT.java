@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.driver.Completion;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
-import org.etcdbench.core.driver.DriverSettings;
+import org.etcdbench.core.driver.DriverSamples;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.driver.GrpcFailures;
 import org.etcdbench.core.driver.StorageClient;
@@ -62,7 +62,7 @@ class DriverFaultsIT {
 
   private void connect(Duration timeout) throws Exception {
     server = ProgrammedServer.start(Programs.prompt());
-    driver = Drivers.open(kind, new DriverSettings(timeout));
+    driver = Drivers.open(kind, DriverSamples.settings(timeout));
     connection = driver.connect(server.endpoint());
     connection.ready().toCompletableFuture().get(30, TimeUnit.SECONDS);
   }

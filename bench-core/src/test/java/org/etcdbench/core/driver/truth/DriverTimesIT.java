@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.Await;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
-import org.etcdbench.core.driver.DriverSettings;
+import org.etcdbench.core.driver.DriverSamples;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.workload.RequestSamples;
@@ -36,7 +36,7 @@ class DriverTimesIT {
   @BeforeEach
   void connect() throws Exception {
     server = ProgrammedServer.start(Programs.prompt());
-    driver = Drivers.open(kind, new DriverSettings(Duration.ofMinutes(5)));
+    driver = Drivers.open(kind, DriverSamples.settings(Duration.ofMinutes(5)));
     connection = driver.connect(server.endpoint());
     connection.ready().toCompletableFuture().get(30, TimeUnit.SECONDS);
   }

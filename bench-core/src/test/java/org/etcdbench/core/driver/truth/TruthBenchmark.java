@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
-import org.etcdbench.core.driver.DriverSettings;
+import org.etcdbench.core.driver.DriverSamples;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.scenario.DriverKind;
 
@@ -97,7 +97,7 @@ final class TruthBenchmark {
 
   private void measure(DriverKind kind) throws Exception {
     try (ProgrammedServer server = ProgrammedServer.start(Programs.prompt());
-        Driver driver = Drivers.open(kind, new DriverSettings(Duration.ofSeconds(10)));
+        Driver driver = Drivers.open(kind, DriverSamples.settings(Duration.ofSeconds(10)));
         Connection connection = driver.connect(server.endpoint())) {
       connection.ready().toCompletableFuture().get(10, TimeUnit.SECONDS);
       Timed.puts(connection, 10, WARM_UP / 10);

@@ -19,7 +19,7 @@ class MemberSeriesTest {
   private static final long SECOND_NS = 1_000_000_000L;
 
   private final MemberSeries series =
-      new MemberSeries(new MetricsTarget("m1", URI.create("http://127.0.0.1:1/metrics")));
+      new MemberSeries(new MetricsTarget("m1", URI.create("http://127.0.0.1:1/metrics"), null));
   private long nowNs;
 
   private void page(String lines) throws PageFormatException {

@@ -43,7 +43,7 @@ class SamplingPeriodTest {
 
   private static List<MetricsTarget> targets(int count, String url) {
     return IntStream.rangeClosed(1, count)
-        .mapToObj(i -> new MetricsTarget("m" + i, URI.create(url)))
+        .mapToObj(i -> new MetricsTarget("m" + i, URI.create(url), null))
         .toList();
   }
 

@@ -56,7 +56,7 @@ class ScraperTest {
   private static Scraper scraperOf(String url) {
     return new Scraper(
         Time.SYSTEM,
-        List.of(new MetricsTarget("m1", URI.create(url))),
+        List.of(new MetricsTarget("m1", URI.create(url), null)),
         Access.OPEN.tls().sslContext());
   }
 

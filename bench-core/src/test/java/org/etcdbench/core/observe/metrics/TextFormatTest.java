@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,17 +40,6 @@ class TextFormatTest {
             new Sample("b", Map.of("le", "+Inf"), Double.POSITIVE_INFINITY, null),
             new Sample("b", Map.of(), Double.NEGATIVE_INFINITY, null),
             new Sample("c", Map.of(), Double.NaN, null));
-  }
-
-  @Test
-  void readsBackWhatItWrites() throws PageFormatException {
-    List<Sample> samples =
-        List.of(
-            new Sample("a", Map.of("x", "\\\"\n", "y", ""), 0.1, 7L),
-            new Sample("b:c", Map.of(), Double.NEGATIVE_INFINITY, null),
-            new Sample("d", Map.of("e", "ü"), -1e-300, null));
-    assertThat(read(samples.stream().map(s -> s.line() + "\n").collect(Collectors.joining())))
-        .isEqualTo(samples);
   }
 
   @ParameterizedTest

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.etcdbench.core.ChildOutput;
 import org.etcdbench.core.JavaProcess;
@@ -21,13 +22,13 @@ class BaselinesTest {
   @Test
   void findsWhatItPinned() throws IOException {
     Baselines baselines = new Baselines(folder);
-    baselines.pin("nightly", "a");
-    baselines.pin("release-3.6", "b");
-    baselines.pin("nightly", "c");
+    baselines.pin("nightly", List.of("a"));
+    baselines.pin("release-3.6", List.of("b"));
+    baselines.pin("nightly", List.of("c"));
 
-    assertThat(new Baselines(folder).find("nightly")).contains(folder.resolve("c"));
-    assertThat(baselines.find("release-3.6")).contains(folder.resolve("b"));
-    assertThat(baselines.find("other")).isEmpty();
+    assertThat(new Baselines(folder).findAll("nightly")).containsExactly(folder.resolve("c"));
+    assertThat(baselines.findAll("release-3.6")).containsExactly(folder.resolve("b"));
+    assertThat(baselines.findAll("other")).isEmpty();
   }
 
   @ParameterizedTest
@@ -35,7 +36,7 @@ class BaselinesTest {
   void rejectsAMalformedFile(String content) throws IOException {
     Files.writeString(folder.resolve("baselines.json"), content);
 
-    assertThatThrownBy(() -> new Baselines(folder).find("nightly"))
+    assertThatThrownBy(() -> new Baselines(folder).findAll("nightly"))
         .isInstanceOf(ResultFormatException.class)
         .hasMessageEndingWith(
             "baselines.json: must be a JSON object that maps baseline names to result directories");
@@ -49,8 +50,8 @@ class BaselinesTest {
     assertThat(one.waitFor()).isZero();
     assertThat(other.waitFor()).isZero();
     for (int i = 0; i < Pinning.NAMES; i++) {
-      assertThat(new Baselines(folder).find("a" + i)).isPresent();
-      assertThat(new Baselines(folder).find("b" + i)).isPresent();
+      assertThat(new Baselines(folder).findAll("a" + i)).isNotEmpty();
+      assertThat(new Baselines(folder).findAll("b" + i)).isNotEmpty();
     }
     try (Stream<Path> files = Files.list(folder)) {
       assertThat(files.map(file -> file.getFileName().toString()))
@@ -72,7 +73,7 @@ class BaselinesTest {
     /** Takes the results folder and a baseline name prefix as arguments. */
     public static void main(String[] args) throws IOException {
       for (int i = 0; i < NAMES; i++) {
-        new Baselines(Path.of(args[0])).pin(args[1] + i, "result");
+        new Baselines(Path.of(args[0])).pin(args[1] + i, List.of("result"));
       }
     }
   }
@@ -80,7 +81,7 @@ class BaselinesTest {
   @Test
   void rejectsInvalidNames() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new Baselines(folder).pin("../up", "a"))
+        .isThrownBy(() -> new Baselines(folder).pin("../up", List.of("a")))
         .withMessageContaining("got: '../up'");
   }
 }

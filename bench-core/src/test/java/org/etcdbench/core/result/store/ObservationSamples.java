@@ -14,6 +14,7 @@ import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.MetricReading.Bucket;
 import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ServerCount;
 
 /** Sample observations with every field set. */
@@ -23,17 +24,23 @@ final class ObservationSamples {
   private ObservationSamples() {}
 
   static Observations observed(Instant from) {
-    return new Observations(
-        List.of(leader(from), silent()),
-        List.of(
-            new MemberEvents("m1", 12, null, List.of(slowApply(from), lost(from))),
-            new MemberEvents("m3", 0, "m3.log: No such file or directory", List.of())),
-        new GeneratorPauses(
-            ELAPSED_NS,
-            List.of(new Collector("G1 Young Generation", 3, 12_000_000, 7_000_000)),
-            new Hiccups(325, 8_100_000, 950_000, 6_200_000, 4, 0, 0)),
-        new MachineUse(2, 91.5, 0.5),
-        new ServerCount("grpc_server_handled_total{grpc_method=Put}", 510, 511));
+    return ResultParts.observations(List.of(leader(from), silent()))
+        .with(
+            Observations::logs,
+            List.of(
+                new MemberEvents("m1", 12, null, List.of(slowApply(from), lost(from))),
+                new MemberEvents("m3", 0, "m3.log: No such file or directory", List.of())))
+        .with(
+            Observations::pauses,
+            new GeneratorPauses(
+                ELAPSED_NS,
+                List.of(new Collector("G1 Young Generation", 3, 12_000_000, 7_000_000)),
+                new Hiccups(325, 8_100_000, 950_000, 6_200_000, 4, 0, 0)))
+        .with(Observations::machine, new MachineUse(2, 91.5, 0.5, null))
+        .with(
+            Observations::serverCount,
+            new ServerCount("grpc_server_handled_total{grpc_method=Put}", 510, 511))
+        .build();
   }
 
   private static MemberMetrics leader(Instant from) {

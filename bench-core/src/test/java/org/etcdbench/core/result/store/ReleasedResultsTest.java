@@ -83,7 +83,7 @@ class ReleasedResultsTest {
   void readsEachLineOfTheTimeSeries() throws IOException {
     Path directory = STORED.resolve(kind);
 
-    assertThat(ResultStore.loadSeries(directory))
+    assertThat(StoreSamples.loadSeries(directory))
         .isNotEmpty()
         .hasSize(Files.readAllLines(directory.resolve("timeseries.csv")).size() - 1);
   }

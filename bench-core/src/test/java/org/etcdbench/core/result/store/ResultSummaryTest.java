@@ -89,8 +89,7 @@ class ResultSummaryTest {
             service ->
                 assertThat(service.percentile99Ns())
                     .isEqualTo(Double.valueOf(whole.okService().percentileNs(99))));
-    assertThat(summary.recordedStartDelay().isPresent())
-        .isEqualTo(whole.okStartDelay().isPresent());
+    assertThat(summary.startDelay() != null).isEqualTo(whole.okStartDelay().isPresent());
   }
 
   @ParameterizedTest

@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -26,11 +25,11 @@ import org.etcdbench.core.load.SimulatedLoad;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.Cause;
-import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
@@ -323,32 +322,18 @@ class RunJsonTest {
   void refusesToWriteWhatItCouldNotReadBack() {
     Latency broken = new Latency(1, 5, 5, 5, "nonsense");
     IterationResult iteration =
-        new IterationResult(
-            IterationResult.Kind.MEASUREMENT,
-            1,
-            StoreSamples.STARTED_AT,
-            1,
-            List.of(new OutcomeResult(Outcome.FAILED, broken, broken, broken)),
-            Map.of(),
-            0,
-            null);
+        ResultParts.iteration(1, List.of(new OutcomeResult(Outcome.FAILED, broken, broken, broken)))
+            .with(IterationResult::startedAt, StoreSamples.STARTED_AT)
+            .build();
     RunResult run =
-        new RunResult(
-            1,
-            1,
-            StoreSamples.STARTED_AT,
-            "",
-            List.of(),
-            ClusterSnapshot.NONE,
-            ClusterSnapshot.NONE,
-            List.of(iteration),
-            null,
-            List.of());
+        ResultParts.run(List.of(iteration))
+            .with(RunResult::startedAt, StoreSamples.STARTED_AT)
+            .build();
     BenchResult result =
         StoreSamples.result(
             StoreSamples.ID,
             Status.COMPLETE,
-            List.of(new ScenarioResult(StoreSamples.put(), List.of(run), new Verdict(List.of()))));
+            List.of(ResultParts.row(StoreSamples.put(), List.of(run), new Verdict(List.of()))));
     assertThatIllegalArgumentException()
         .isThrownBy(() -> RunJson.write(result))
         .withMessageContaining("not a compressed HdrHistogram");

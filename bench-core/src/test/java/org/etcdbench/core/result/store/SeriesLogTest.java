@@ -80,9 +80,9 @@ class SeriesLogTest {
     try (ResultStore store = ResultStore.create(root, StoreSamples.STARTED_AT, "quick")) {
       store.appendSeries("a-scenario", 1, points().subList(0, 2));
       store.appendProvisionalSeries("a-scenario", 2, points());
-      assertThat(ResultStore.loadSeries(store.directory())).hasSize(6);
+      assertThat(StoreSamples.loadSeries(store.directory())).hasSize(6);
       store.discardProvisionalSeries();
-      assertThat(ResultStore.loadSeries(store.directory())).hasSize(2);
+      assertThat(StoreSamples.loadSeries(store.directory())).hasSize(2);
       store.appendProvisionalSeries("a-scenario", 2, points());
       store.appendSeries("a-scenario", 2, points().subList(2, 4));
       store.appendProvisionalSeries("a-scenario", 3, points());
@@ -103,7 +103,7 @@ class SeriesLogTest {
           1,
           names.stream().map(n -> new SeriesPoint(AT, SeriesPoint.member(n), values)).toList());
 
-      assertThat(ResultStore.loadSeries(store.directory()))
+      assertThat(StoreSamples.loadSeries(store.directory()))
           .allSatisfy(entry -> assertThat(entry.point().values()).isEqualTo(values))
           .extracting(entry -> entry.point().source())
           .containsExactly(

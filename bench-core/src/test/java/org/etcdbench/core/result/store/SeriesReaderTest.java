@@ -48,15 +48,15 @@ class SeriesReaderTest {
   @Test
   void readsWhatWasWrittenAlsoWhileItIsBeingWritten() throws IOException {
     try (ResultStore store = ResultStore.create(root, StoreSamples.STARTED_AT, "quick")) {
-      assertThat(ResultStore.loadSeries(store.directory())).isEmpty();
+      assertThat(StoreSamples.loadSeries(store.directory())).isEmpty();
       store.appendSeries("a", 1, List.of(LOAD, MEMBER));
       store.appendSeries("b", 2, List.of(LOAD));
-      assertThat(ResultStore.loadSeries(store.directory())).isEqualTo(ENTRIES);
+      assertThat(StoreSamples.loadSeries(store.directory())).isEqualTo(ENTRIES);
 
       store.finish(StoreSamples.result(store.id(), Status.COMPLETE, List.of()));
 
-      assertThat(ResultStore.loadSeries(store.directory())).isEqualTo(ENTRIES);
-      assertThat(ResultStore.loadSeries(store.directory().resolve(ResultStore.RUN_JSON)))
+      assertThat(StoreSamples.loadSeries(store.directory())).isEqualTo(ENTRIES);
+      assertThat(StoreSamples.loadSeries(store.directory().resolve(ResultStore.RUN_JSON)))
           .isEqualTo(ENTRIES);
     }
   }
@@ -71,12 +71,12 @@ class SeriesReaderTest {
         2026-01-31T12:00:01Z,a,1,load,10
         2026-01-31T12:00:02Z,a,1,load,1""");
 
-    assertThat(ResultStore.loadSeries(root))
+    assertThat(StoreSamples.loadSeries(root))
         .extracting(entry -> entry.point().value(SeriesColumn.OK_PER_SEC).orElseThrow())
         .containsExactly(10.0);
 
     Files.writeString(partial, "time,scen");
-    assertThat(ResultStore.loadSeries(root)).isEmpty();
+    assertThat(StoreSamples.loadSeries(root)).isEmpty();
   }
 
   @Test
@@ -89,7 +89,7 @@ class SeriesReaderTest {
         load,3,2026-01-31T12:00:02Z,a,x,
         """);
 
-    assertThat(ResultStore.loadSeries(root))
+    assertThat(StoreSamples.loadSeries(root))
         .containsExactly(
             new SeriesEntry(
                 "a",
@@ -122,7 +122,7 @@ class SeriesReaderTest {
         file,
         "time,scenario,run,source,ok_per_sec\n2026-01-31T12:00:00Z,a,1,load,1\n" + line + "\n");
 
-    assertThatThrownBy(() -> ResultStore.loadSeries(root))
+    assertThatThrownBy(() -> StoreSamples.loadSeries(root))
         .isInstanceOf(ResultFormatException.class)
         .hasMessage(file + ": " + message);
   }
@@ -132,7 +132,7 @@ class SeriesReaderTest {
     Path file = root.resolve("timeseries.csv");
     Files.writeString(file, "hello\nworld\n");
 
-    assertThatThrownBy(() -> ResultStore.loadSeries(root))
+    assertThatThrownBy(() -> StoreSamples.loadSeries(root))
         .isInstanceOf(ResultFormatException.class)
         .hasMessage(file + ": line 1: the header has no column 'time'");
   }
@@ -145,7 +145,7 @@ class SeriesReaderTest {
         "\uFEFF" + HEADER + "\r\n" + LINE + "\r\n\r\n,,,,\r\n" + LINE,
         Charset.forName(charset));
 
-    assertThat(ResultStore.loadSeries(root))
+    assertThat(StoreSamples.loadSeries(root))
         .extracting(entry -> entry.point().value(SeriesColumn.OK_PER_SEC).orElseThrow())
         .containsExactly(10.0, 10.0);
   }
@@ -154,12 +154,12 @@ class SeriesReaderTest {
   void namesTheCauseIfTheSeparatorOrTheEncodingIsAnother() throws IOException {
     Path file = root.resolve("timeseries.csv");
     Files.writeString(file, HEADER.replace(',', ';') + "\n");
-    assertThatThrownBy(() -> ResultStore.loadSeries(root))
+    assertThatThrownBy(() -> StoreSamples.loadSeries(root))
         .hasMessageEndingWith("separate the names with commas only");
 
     Files.writeString(
         file, HEADER + "\n" + LINE.replace("load", "member:é") + "\n", StandardCharsets.ISO_8859_1);
-    assertThatThrownBy(() -> ResultStore.loadSeries(root))
+    assertThatThrownBy(() -> StoreSamples.loadSeries(root))
         .hasMessageEndingWith("line 2: a character is in another encoding; save the file as UTF-8");
   }
 
@@ -170,7 +170,7 @@ class SeriesReaderTest {
             .getBytes(StandardCharsets.UTF_8);
     Files.write(root.resolve("timeseries.csv.partial"), Arrays.copyOf(text, text.length - 1));
 
-    assertThat(ResultStore.loadSeries(root)).hasSize(1);
+    assertThat(StoreSamples.loadSeries(root)).hasSize(1);
   }
 
   @Test
@@ -207,7 +207,7 @@ class SeriesReaderTest {
     Files.writeString(root.resolve("timeseries.csv"), HEADER + "\n" + LINE + "\n");
     Thread.currentThread().interrupt();
     try {
-      assertThat(ResultStore.loadSeries(root)).hasSize(1);
+      assertThat(StoreSamples.loadSeries(root)).hasSize(1);
     } finally {
       assertThat(Thread.interrupted()).isTrue();
     }

@@ -1,5 +1,7 @@
 package org.etcdbench.core.result.store;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -8,10 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import org.HdrHistogram.Histogram;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.Cause;
-import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.GeneratorResult;
@@ -24,14 +24,16 @@ import org.etcdbench.core.result.IterationResult.Kind;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.ScheduleResult;
+import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
-import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
@@ -44,11 +46,13 @@ import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** Small sample results that cover every field. */
-final class StoreSamples {
+public final class StoreSamples {
   static final Instant STARTED_AT = Instant.parse("2026-01-31T12:00:00.127Z");
   static final String ID = "20260131T120000Z-quick";
 
@@ -67,9 +71,10 @@ final class StoreSamples {
         ID,
         Status.COMPLETE,
         List.of(
-            new ScenarioResult(put(), List.of(run(1, 1), failedRun(2, 4)), verdict(), cause()),
-            new ScenarioResult(open(), List.of(openRun()), new Verdict(List.of())),
-            new ScenarioResult(range(), List.of(run(1, 2)), new Verdict(List.of()))));
+            new ScenarioResult(
+                put(), List.of(run(1, 1), failedRun(2, 4)), verdict(), cause(), null, null),
+            ResultParts.row(open(), List.of(openRun()), new Verdict(List.of())),
+            ResultParts.row(range(), List.of(run(1, 2)), new Verdict(List.of()))));
   }
 
   /** Returns {@link #complete} as schema 1 stores it. */
@@ -78,8 +83,8 @@ final class StoreSamples {
         ID,
         Status.COMPLETE,
         List.of(
-            new ScenarioResult(put(), List.of(run1(1, 1), failedRun(2, 4)), verdict()),
-            new ScenarioResult(range(), List.of(run1(1, 2)), new Verdict(List.of()))));
+            ResultParts.row(put(), List.of(run1(1, 1), failedRun(2, 4)), verdict()),
+            ResultParts.row(range(), List.of(run1(1, 2)), new Verdict(List.of()))));
   }
 
   /** Returns {@link #complete} as schema 2 stores it. */
@@ -94,44 +99,40 @@ final class StoreSamples {
   /** Violates Little's law: the figures imply 6.5 requests in flight for one client. */
   private static ScenarioResult imported() {
     Scenario scenario =
-        new Scenario(
-            7,
-            DriverKind.OTHER,
-            Operation.RANGE,
-            Consistency.SERIALIZABLE,
-            Target.LEADER,
-            new ClosedLoad(1, 1),
-            new Data(8, 256, 1, KeyOrder.SEQUENTIAL, 0),
-            new Iterations(0, new IterationLength.Requests(10_000)),
-            new Iterations(1, new IterationLength.Requests(10_000)),
-            Duration.ofSeconds(1));
+        new ScenarioBuilder()
+            .members(7)
+            .driver(DriverKind.OTHER)
+            .operation(Operation.RANGE)
+            .consistency(Consistency.SERIALIZABLE)
+            .data(Scenarios.data(8, 256, 1, KeyOrder.SEQUENTIAL, 0))
+            .warmup(new Iterations(0, new IterationLength.Requests(10_000, false)))
+            .measurement(new Iterations(1, new IterationLength.Requests(10_000, false)))
+            .build();
     ImportedFigures figures =
         new ImportedFigures(
             1, 1443.0, 10_000L, 3L, 4.5e6, 1.25e6, 9e6, Map.of(500, 4e6, 990, 8e6), 1.146);
     ImportedRow row =
         new ImportedRow(
-            "table.md, line 9", Set.of(ScenarioKey.TARGET, ScenarioKey.KEY_SPACE), figures);
+            "table.md, line 9",
+            Set.of(ScenarioKey.TARGET, ScenarioKey.KEY_SPACE),
+            figures,
+            null,
+            null);
     Finding law = new Finding(Finding.Code.LITTLES_LAW, "off by 6.5x");
     return ScenarioResult.of(scenario, row, new Verdict(List.of(law)));
   }
 
   private static ScenarioResult unobserved(ScenarioResult row) {
-    return new ScenarioResult(
+    return ResultParts.row(
         row.scenario(), row.runs().stream().map(StoreSamples::unobserved).toList(), row.verdict());
   }
 
   private static RunResult unobserved(RunResult run) {
-    return new RunResult(
-        run.run(),
-        run.position(),
-        run.startedAt(),
-        run.keyPrefix(),
-        run.pinned(),
-        SnapshotSamples.plain(run.before()),
-        SnapshotSamples.plain(run.after()),
-        run.iterations(),
-        null,
-        run.findings());
+    return RecordBuilder.copyOf(run)
+        .with(RunResult::before, SnapshotSamples.plain(run.before()))
+        .with(RunResult::after, SnapshotSamples.plain(run.after()))
+        .with(RunResult::observed, null)
+        .build();
   }
 
   /** One row is measured, the other was never begun. */
@@ -140,8 +141,8 @@ final class StoreSamples {
         ID,
         Status.PARTIAL,
         List.of(
-            new ScenarioResult(put(), List.of(run(1, 1)), new Verdict(List.of())),
-            new ScenarioResult(range(), List.of(), new Verdict(List.of()))));
+            ResultParts.row(put(), List.of(run(1, 1)), new Verdict(List.of())),
+            ResultParts.row(range(), List.of(), new Verdict(List.of()))));
   }
 
   static BenchResult result(String id, Status status, List<ScenarioResult> scenarios) {
@@ -151,9 +152,11 @@ final class StoreSamples {
         status,
         STARTED_AT,
         STARTED_AT.plusSeconds(90),
-        new ProfileSource("quick", "name: quick\nsizes: \"3\" # ≥ 1\n", List.of("runs=2")),
+        ResultParts.profile("quick", "name: quick\nsizes: \"3\" # ≥ 1\n", List.of("runs=2")),
         environment(),
-        scenarios);
+        scenarios,
+        null,
+        null);
   }
 
   static Scenario put() {
@@ -161,7 +164,7 @@ final class StoreSamples {
         Operation.PUT,
         null,
         Target.LEADER,
-        new IterationLength.Requests(10_000),
+        new IterationLength.Requests(10_000, false),
         new IterationLength.Time(Duration.ofMillis(1500)));
   }
 
@@ -171,7 +174,7 @@ final class StoreSamples {
         Consistency.SERIALIZABLE,
         Target.of("m2"),
         new IterationLength.Time(Duration.ofMinutes(2)),
-        new IterationLength.Requests(500));
+        new IterationLength.Requests(500, false));
   }
 
   /** A phased Poisson load with a steady-state warm-up. */
@@ -182,8 +185,8 @@ final class StoreSamples {
             2,
             new Rate.Phases(
                 List.of(
-                    new Phase(Duration.ZERO, half, 100, 500.5),
-                    new Phase(half, half, 500.5, 500.5))),
+                    new Phase(Duration.ZERO, half, 100, 500.5, null, null),
+                    new Phase(half, half, 500.5, 500.5, null, null))),
             Arrival.POISSON,
             64);
     return scenario(
@@ -213,17 +216,17 @@ final class StoreSamples {
       IterationLength warmup,
       int iterations,
       IterationLength measurement) {
-    return new Scenario(
-        3,
-        DriverKind.LEAN,
-        operation,
-        consistency,
-        target,
-        load,
-        new Data(8, 256, 100_000, KeyOrder.UNIFORM, 42),
-        new Iterations(1, warmup),
-        new Iterations(iterations, measurement),
-        Duration.ofSeconds(5));
+    return new ScenarioBuilder()
+        .members(3)
+        .operation(operation)
+        .consistency(consistency)
+        .target(target)
+        .load(load)
+        .data(Scenarios.data(8, 256, 100_000, KeyOrder.UNIFORM, 42))
+        .warmup(new Iterations(1, warmup))
+        .measurement(new Iterations(iterations, measurement))
+        .timeout(Duration.ofSeconds(5))
+        .build();
   }
 
   static RunResult run(int run, int position) {
@@ -250,7 +253,7 @@ final class StoreSamples {
   }
 
   private static RunResult openRun() {
-    ScheduleResult schedule = new ScheduleResult(255, 254, 3, 3, 7, 5);
+    ScheduleResult schedule = ResultParts.schedule(255, 254, 3, 3, 7, 5);
     return run(
         1,
         3,
@@ -262,40 +265,39 @@ final class StoreSamples {
 
   private static RunResult run(
       int run, int position, List<IterationResult> iterations, @Nullable Observations observed) {
-    return new RunResult(
-        run,
-        position,
-        STARTED_AT.plusSeconds(position),
-        "",
-        List.of("m1=2"),
-        SnapshotSamples.before(),
-        SnapshotSamples.after(),
-        iterations,
-        observed,
-        List.of(new Finding(Finding.Code.SHARED_HOST, "3 members share the host of m1")));
+    return ResultParts.run(iterations)
+        .with(RunResult::run, run)
+        .with(RunResult::position, position)
+        .with(RunResult::startedAt, STARTED_AT.plusSeconds(position))
+        .with(RunResult::pinned, List.of("m1=2"))
+        .with(RunResult::before, SnapshotSamples.before())
+        .with(RunResult::after, SnapshotSamples.after())
+        .with(RunResult::observed, observed)
+        .with(
+            RunResult::findings,
+            List.of(new Finding(Finding.Code.SHARED_HOST, "3 members share the host of m1")))
+        .build();
   }
 
   private static GeneratorResult generator(@Nullable ScheduleResult schedule) {
-    return new GeneratorResult(
+    return ResultParts.generator(
         1_500_000_123L, 375_000_000, 21.5, 300, new InFlight(750, 15.5, 0.125, 50_000), schedule);
   }
 
   private static RunResult failedRun(int run, int position) {
-    return new RunResult(
-        run,
-        position,
-        STARTED_AT.plusSeconds(position),
-        "/etcd-bench/7f/",
-        List.of(),
-        ClusterSnapshot.NONE,
-        ClusterSnapshot.NONE,
-        List.of(),
-        null,
-        List.of(new Finding(Finding.Code.RUN_FAILED, "m3 did not start: \"no space\"")));
+    return ResultParts.run(List.of())
+        .with(RunResult::run, run)
+        .with(RunResult::position, position)
+        .with(RunResult::startedAt, STARTED_AT.plusSeconds(position))
+        .with(RunResult::keyPrefix, "/etcd-bench/7f/")
+        .with(
+            RunResult::findings,
+            List.of(new Finding(Finding.Code.RUN_FAILED, "m3 did not start: \"no space\"")))
+        .build();
   }
 
   private static Cause cause() {
-    return new Cause(
+    return ResultParts.cause(
         Cause.Kind.WAL_FSYNC,
         List.of(Cause.Kind.CPU, Cause.Kind.BACKEND_COMMIT),
         "WAL fsync: the leader was syncing 93 % of the time",
@@ -319,19 +321,21 @@ final class StoreSamples {
       long trimmedNs,
       @Nullable Latency startDelay,
       @Nullable GeneratorResult generator) {
-    return new IterationResult(
-        kind,
-        index,
-        STARTED_AT.plusNanos(1_500_000_001L * index),
-        1_500_000_123L,
-        List.of(
-            new OutcomeResult(
-                Outcome.OK, latency(250, index * 1_000L), latency(250, 900), startDelay),
-            new OutcomeResult(Outcome.TIMEOUT, latency(2, 9_000_000), latency(2, 9_000_000), null),
-            new OutcomeResult(Outcome.MISSING_KEY, latency(0, 0), latency(0, 0), null)),
-        Map.of("deadline exceeded", 1L, "canceled: \"x\"", 1L),
-        trimmedNs,
-        generator);
+    return ResultParts.iteration(
+            1_500_000_123L,
+            List.of(
+                new OutcomeResult(
+                    Outcome.OK, latency(250, index * 1_000L), latency(250, 900), startDelay),
+                new OutcomeResult(
+                    Outcome.TIMEOUT, latency(2, 9_000_000), latency(2, 9_000_000), null),
+                new OutcomeResult(Outcome.MISSING_KEY, latency(0, 0), latency(0, 0), null)))
+        .with(IterationResult::kind, kind)
+        .with(IterationResult::index, index)
+        .with(IterationResult::startedAt, STARTED_AT.plusNanos(1_500_000_001L * index))
+        .with(IterationResult::errorTexts, Map.of("deadline exceeded", 1L, "canceled: \"x\"", 1L))
+        .with(IterationResult::trimmedNs, trimmedNs)
+        .with(IterationResult::generator, generator)
+        .build();
   }
 
   static Latency latency(int count, long stepNs) {
@@ -364,6 +368,26 @@ final class StoreSamples {
         25_769_803_776L,
         "OpenJDK 17.0.15",
         List.of("-Xmx2g"),
-        "ext4");
+        "ext4",
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
+  }
+
+  /** Reads the whole time series of a result. */
+  public static List<SeriesEntry> loadSeries(Path result) throws IOException {
+    List<SeriesEntry> entries = new ArrayList<>();
+    ResultStore.readSeries(result, entries::add);
+    return entries;
   }
 }

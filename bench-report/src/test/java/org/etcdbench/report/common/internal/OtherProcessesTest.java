@@ -15,8 +15,10 @@ import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.summary.Summary;
 import org.jspecify.annotations.Nullable;
@@ -41,41 +43,25 @@ class OtherProcessesTest {
             .get(0);
     ResultSamples samples = new ResultSamples();
     RunResult like = samples.run(ResultSamples.put(3), 1, 2, 0);
-    GeneratorResult generator = new GeneratorResult(100, generatorPct, 10, 100, null, null);
+    GeneratorResult generator = ResultParts.generator(100, generatorPct, 10, 100, null, null);
     List<IterationResult> iterations =
         like.iterations().stream()
-            .map(
-                i ->
-                    new IterationResult(
-                        i.kind(),
-                        i.index(),
-                        i.startedAt(),
-                        i.windowNs(),
-                        i.outcomes(),
-                        Map.of(),
-                        0,
-                        generator))
+            .map(i -> RecordBuilder.copyOf(i).with(IterationResult::generator, generator).build())
             .toList();
     Observations seen =
-        new Observations(
-            memberPct == null ? List.of() : List.of(member(memberPct)),
-            List.of(),
-            null,
-            new MachineUse(2, busyPct, 0),
-            null,
-            here ? List.of("m1") : List.of());
+        ResultParts.observations(memberPct == null ? List.of() : List.of(member(memberPct)))
+            .with(Observations::machine, new MachineUse(2, busyPct, 0, null))
+            .with(Observations::membersHere, here ? List.of("m1") : List.of())
+            .build();
     RunResult run =
-        new RunResult(
-            1,
-            1,
-            like.startedAt(),
-            "/etcd-bench/id/",
-            like.pinned(),
-            like.before(),
-            like.after(),
-            iterations,
-            seen,
-            List.of());
+        ResultParts.run(iterations)
+            .with(RunResult::startedAt, like.startedAt())
+            .with(RunResult::keyPrefix, "/etcd-bench/id/")
+            .with(RunResult::pinned, like.pinned())
+            .with(RunResult::before, like.before())
+            .with(RunResult::after, like.after())
+            .with(RunResult::observed, seen)
+            .build();
     return samples.row(test, List.of(run)).build();
   }
 

@@ -105,7 +105,7 @@ class OmissionTest {
     assertThat(listed).hasSameSizeAs(omissions);
 
     StringBuilder json = new StringBuilder();
-    ComparisonJson.write(comparison, results, json);
+    ComparisonJson.write(comparison, results, List.of(), json);
     assertThat(
             new ObjectMapper()
                 .readTree(json.toString())

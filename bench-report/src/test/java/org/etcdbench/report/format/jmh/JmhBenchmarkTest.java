@@ -12,6 +12,7 @@ import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.OpenSamples;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
@@ -111,7 +112,7 @@ class JmhBenchmarkTest {
 
   @Test
   void givesIterationsOfRequestsNoTime() {
-    assertThat(JmhIterations.of(new Iterations(5, new IterationLength.Requests(10_000))))
+    assertThat(JmhIterations.of(new Iterations(5, new IterationLength.Requests(10_000, false))))
         .isEqualTo(new JmhIterations(5, "single-shot"));
   }
 
@@ -129,7 +130,34 @@ class JmhBenchmarkTest {
 
   private static Environment environment(String jvm) {
     return new Environment(
-        "0.1.0", "lean", "", "", "", "", "", "", "", "", 0, 0, jvm, List.of("-Xmx1g"), "");
+        "0.1.0",
+        "lean",
+        "",
+        "",
+        "",
+        "",
+        "",
+        "",
+        "",
+        "",
+        0,
+        0,
+        jvm,
+        List.of("-Xmx1g"),
+        "",
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   /** JMH viewers split parameters at spaces and equals signs. */
@@ -185,15 +213,10 @@ class JmhBenchmarkTest {
         .run(
             run,
             List.of(
-                new IterationResult(
-                    whole.kind(),
-                    1,
-                    whole.startedAt(),
-                    whole.windowNs(),
-                    whole.outcomes(),
-                    whole.errorTexts(),
-                    0,
-                    null,
-                    okPerSec)));
+                RecordBuilder.copyOf(whole)
+                    .with(IterationResult::index, 1)
+                    .with(IterationResult::generator, null)
+                    .with(IterationResult::sliceOkPerSec, okPerSec)
+                    .build()));
   }
 }

@@ -11,10 +11,10 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.HdrHistogram.Histogram;
-import org.etcdbench.core.result.GeneratorResult;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ScheduleResult;
 import org.etcdbench.core.scenario.Outcome;
 import org.junit.jupiter.api.Test;
@@ -33,15 +33,10 @@ class OriginalLayoutTest {
 
   private static IterationResult iteration(Outcome outcome, Map<String, Long> errors, long... us) {
     Latency all = latency(us);
-    return new IterationResult(
-        IterationResult.Kind.MEASUREMENT,
-        1,
-        Instant.ofEpochSecond(1_800_000_000),
-        all.sumNs(),
-        List.of(new OutcomeResult(outcome, all, all, null)),
-        errors,
-        0,
-        null);
+    return ResultParts.iteration(all.sumNs(), List.of(new OutcomeResult(outcome, all, all, null)))
+        .with(IterationResult::startedAt, Instant.ofEpochSecond(1_800_000_000))
+        .with(IterationResult::errorTexts, errors)
+        .build();
   }
 
   @Test
@@ -106,17 +101,14 @@ class OriginalLayoutTest {
       long behind, String total, String rate) {
     Latency ok = latency(LongStream.rangeClosed(1, 1000).map(i -> i * 500).toArray());
     long windowNs = 2_000_000_000;
-    ScheduleResult schedule = new ScheduleResult(1000, 1000 - behind, behind, behind, 0, 0, behind);
+    ScheduleResult schedule =
+        new ScheduleResult(1000, 1000 - behind, behind, behind, 0, 0, behind, null, null);
     IterationResult iteration =
-        new IterationResult(
-            IterationResult.Kind.MEASUREMENT,
-            1,
-            Instant.EPOCH,
-            windowNs,
-            List.of(new OutcomeResult(Outcome.OK, ok, ok, null)),
-            Map.of(),
-            0,
-            new GeneratorResult(windowNs, 0, 0, 1000, null, schedule));
+        ResultParts.iteration(windowNs, List.of(new OutcomeResult(Outcome.OK, ok, ok, null)))
+            .with(
+                IterationResult::generator,
+                ResultParts.generator(windowNs, 0, 0, 1000, null, schedule))
+            .build();
 
     assertThat(USUAL.report(iteration, new TreeMap<>()))
         .contains("Total:\t" + total + " ", "Requests/sec:\t" + rate + "\n");

@@ -78,7 +78,7 @@ class KnownCapacityTest {
   @Test
   void shortenedTrialsOfACheckAddUpToTheUsualLength() {
     RateCheck check = new RateCheck(Effort.STANDARD, target("p99<2s"), 300, false);
-    Trial minute = new Trial(300, false, List.of(new Lateness(60, 18_000, 0, 0, 0)));
+    Trial minute = new Trial(300, false, List.of(new Lateness(60, 18_000, 0, 0, 0)), null);
 
     check.ended(minute, Duration.ofSeconds(63));
     assertThat(check.next().map(Proposal::atLeast)).contains(Duration.ofSeconds(90));
@@ -91,7 +91,7 @@ class KnownCapacityTest {
   @Test
   void aRateThatFellBehindOnceAndThenPassedIsUndecided() {
     RateCheck check = new RateCheck(Effort.QUICK, target("p99<2s"), 300, false);
-    check.ended(new Trial(300, true, List.of(Lateness.NONE)), Duration.ofSeconds(20));
+    check.ended(new Trial(300, true, List.of(Lateness.NONE), null), Duration.ofSeconds(20));
 
     Bounds bounds = run(check, target("p99<2s"), 1).bounds();
 

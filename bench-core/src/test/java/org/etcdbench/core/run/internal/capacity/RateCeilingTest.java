@@ -45,7 +45,7 @@ class RateCeilingTest {
   }
 
   private static Trial trial(double perSec, boolean overloaded) {
-    return new Trial(perSec, overloaded, List.of(new Lateness(40, 100_000, 0, 0, 0)));
+    return new Trial(perSec, overloaded, List.of(new Lateness(40, 100_000, 0, 0, 0)), null);
   }
 
   private Optional<Ended> saturated(double perSec) {
@@ -73,7 +73,7 @@ class RateCeilingTest {
   @Test
   void blamesTheGeneratorIfItCanTestNoRate() {
     assertThat(run(1000, 0, this::saturated).end()).isEqualTo(End.GENERATOR);
-    assertThat(search.bounds()).isEqualTo(Bounds.NONE);
+    assertThat(search.bounds()).isEqualTo(new Bounds(null, null, List.of()));
   }
 
   @Test

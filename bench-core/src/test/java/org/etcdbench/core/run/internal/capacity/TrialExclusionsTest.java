@@ -2,9 +2,7 @@ package org.etcdbench.core.run.internal.capacity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.HdrHistogram.Histogram;
 import org.etcdbench.core.capacity.Criterion;
@@ -12,13 +10,13 @@ import org.etcdbench.core.capacity.Lateness;
 import org.etcdbench.core.capacity.Trial;
 import org.etcdbench.core.load.SimulatedLoad;
 import org.etcdbench.core.result.CapacityTrial;
-import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.GeneratorResult;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.result.OverheadSamples;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScheduleResult;
 import org.etcdbench.core.result.TrialExclusion;
@@ -37,11 +35,11 @@ class TrialExclusionsTest {
   private static final long MS = 1_000_000;
   private static final long WINDOW_NS = 10_000 * MS;
   private static final Trial MISSED =
-      new Trial(1000, false, List.of(new Lateness(10, 10_000, 1, 0.5, 0.25)));
+      new Trial(1000, false, List.of(new Lateness(10, 10_000, 1, 0.5, 0.25)), null);
   private static final Trial MET =
-      new Trial(1000, false, List.of(new Lateness(10, 10_000, 0, 0, 0)));
+      new Trial(1000, false, List.of(new Lateness(10, 10_000, 0, 0, 0)), null);
 
-  private static final Trial BEHIND = new Trial(1000, true, MET.lateness());
+  private static final Trial BEHIND = new Trial(1000, true, MET.lateness(), null);
   private static final Finding ELECTION =
       new Finding(Finding.Code.LEADER_CHANGED, "m2 became the leader");
 
@@ -77,31 +75,23 @@ class TrialExclusionsTest {
             Outcome.OK, latency(6, 150), latency(5, 150 - startDelayMs), latency(1, startDelayMs));
     ScheduleResult schedule =
         new ScheduleResult(
-            10_000, 10_000 - unsent, endedLate, endedLate, waitedForSlot, 0, endedLate, fellBehind);
-    GeneratorResult generator =
-        new GeneratorResult(WINDOW_NS, WINDOW_NS / 4, busiestThreadPct, 10_000, null, schedule);
-    IterationResult iteration =
-        new IterationResult(
-            IterationResult.Kind.MEASUREMENT,
-            1,
-            Instant.EPOCH,
-            WINDOW_NS,
-            List.of(ok),
-            Map.of(),
+            10_000,
+            10_000 - unsent,
+            endedLate,
+            endedLate,
+            waitedForSlot,
             0,
-            generator);
+            endedLate,
+            fellBehind,
+            null);
+    GeneratorResult generator =
+        ResultParts.generator(WINDOW_NS, WINDOW_NS / 4, busiestThreadPct, 10_000, null, schedule);
+    IterationResult iteration =
+        ResultParts.iteration(WINDOW_NS, List.of(ok))
+            .with(IterationResult::generator, generator)
+            .build();
     RunResult run =
-        new RunResult(
-            1,
-            1,
-            Instant.EPOCH,
-            "",
-            List.of(),
-            ClusterSnapshot.NONE,
-            ClusterSnapshot.NONE,
-            List.of(iteration),
-            null,
-            List.of(findings));
+        ResultParts.run(List.of(iteration)).with(RunResult::findings, List.of(findings)).build();
     return new MeasuredRun(run, List.of());
   }
 
@@ -125,7 +115,7 @@ class TrialExclusionsTest {
 
   @Test
   void aNarrowMissCausedByStartDelayDoesNotCountEither() {
-    Trial narrow = new Trial(1000, false, List.of(new Lateness(10, 10_000, 1, 0.13, 0.0169)));
+    Trial narrow = new Trial(1000, false, List.of(new Lateness(10, 10_000, 1, 0.13, 0.0169)), null);
 
     assertThat(of(narrow, run(140), false)).contains(TrialExclusion.GENERATOR);
     assertThat(of(narrow, run(30), false)).isEmpty();
@@ -155,7 +145,7 @@ class TrialExclusionsTest {
   })
   void theDriversOwnWorkDoesNotCountAgainstTheCluster(
       double latencyMs, double driverMs, boolean excluded, boolean limitsTheRate) {
-    Trial allLate = new Trial(3, true, List.of(new Lateness(100, 300, 1, 100, 10_000)));
+    Trial allLate = new Trial(3, true, List.of(new Lateness(100, 300, 1, 100, 10_000)), null);
     MeasuredRun run = new MeasuredRun(OverheadSamples.run(300, latencyMs, driverMs), List.of());
 
     assertThat(of(allLate, run, true).isPresent()).isEqualTo(excluded);

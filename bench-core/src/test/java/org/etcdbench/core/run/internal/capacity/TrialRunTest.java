@@ -45,7 +45,7 @@ class TrialRunTest {
                 .mapToObj(part -> OverheadSamples.run(1000, part == parts ? 300 : 50, 0))
                 .toList());
     List<Criterion> criteria = targets.stream().map(Slo::parse).map(Criterion::of).toList();
-    return new TrialRun(new Trial(10, false, List.of(lateness)), criteria, test, measured)
+    return new TrialRun(new Trial(10, false, List.of(lateness), null), criteria, test, measured)
         .shown(
             TrialReason.FIRST,
             TrialVerdict.UNDECIDED,

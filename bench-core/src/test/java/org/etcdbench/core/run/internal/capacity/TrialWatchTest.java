@@ -13,7 +13,7 @@ import org.etcdbench.core.capacity.Trial;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.load.FakeDriver;
 import org.etcdbench.core.load.KnownServer;
-import org.etcdbench.core.load.Limits;
+import org.etcdbench.core.load.LimitSamples;
 import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.load.Loops;
 import org.etcdbench.core.load.SimulatedLoad;
@@ -54,7 +54,7 @@ class TrialWatchTest {
                 .connections(2, new Endpoint("m1", URI.create("http://localhost:1"))),
             scenario.measurement().length(),
             1,
-            new Limits(Duration.ofSeconds(30), MINUTE, Optional::empty))
+            LimitSamples.of(Duration.ofSeconds(30), MINUTE, Optional::empty))
         .run()
         .get(0);
   }

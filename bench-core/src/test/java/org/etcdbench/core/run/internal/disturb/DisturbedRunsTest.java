@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 
 class DisturbedRunsTest {
 
-  private static final DisturbResult UNAUDITED = new DisturbResult(List.of(), null);
+  private static final DisturbResult UNAUDITED = new DisturbResult(List.of(), null, null, null);
 
   private static DisturbResult audited(Map<String, Long> lost, String... asked) {
     return new DisturbResult(
-        List.of(), new WriteAudit(100, 2, 1, lost, 0, List.of(), List.of(asked)));
+        List.of(), new WriteAudit(100, 2, 1, lost, 0, List.of(), List.of(asked), null), null, null);
   }
 
   @Test
@@ -45,7 +45,10 @@ class DisturbedRunsTest {
             .map(
                 run ->
                     new DisturbResult(
-                        List.of(), run.audited().orElseThrow().among(List.of("m1", "m2", "m3"))))
+                        List.of(),
+                        run.audited().orElseThrow().among(List.of("m1", "m2", "m3")),
+                        null,
+                        null))
             .toList();
 
     assertThat(DisturbedRuns.merge(runs).audited().orElseThrow().notChecked())

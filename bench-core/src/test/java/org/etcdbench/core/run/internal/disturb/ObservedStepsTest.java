@@ -40,7 +40,9 @@ class ObservedStepsTest {
   private RequestImpact impact(Double... seenSeconds) {
     Map<RequestKind, RequestLog> logs = Map.of(new RequestKind(Operation.PUT, null), log);
     List<SeenChange> changes =
-        List.of(seenSeconds).stream().map(at -> new SeenChange(at, "a change")).toList();
+        List.of(seenSeconds).stream()
+            .map(at -> new SeenChange(at, "a change", null, null))
+            .toList();
     List<DisturbStep> steps =
         ObservedSteps.of(changes, logs, 40_000 * MS).measure(logs, new TreeMap<>());
     assertThat(steps).hasSize(1);
@@ -109,7 +111,9 @@ class ObservedStepsTest {
     Map<RequestKind, RequestLog> logs = Map.of(new RequestKind(Operation.PUT, null), log);
     StepImpacts steps =
         ObservedSteps.of(
-            List.of(new SeenChange(24, "added"), new SeenChange(38, "promoted")),
+            List.of(
+                new SeenChange(24, "added", null, null),
+                new SeenChange(38, "promoted", null, null)),
             logs,
             50_000 * MS);
     return steps.withReads(steps.measure(logs, new TreeMap<>()), reads);

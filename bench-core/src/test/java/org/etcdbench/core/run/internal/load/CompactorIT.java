@@ -9,7 +9,7 @@ import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.RawEtcd;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.driver.Driver;
-import org.etcdbench.core.driver.DriverSettings;
+import org.etcdbench.core.driver.DriverSamples;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.scenario.DriverKind;
@@ -25,7 +25,7 @@ class CompactorIT {
   void countsOnlyTheCompactionsThatEtcdAccepts() throws Exception {
     try (LocalClusters clusters = EtcdForTests.clusters("compactor");
         Cluster cluster = clusters.open(1, "compactor");
-        Driver driver = Drivers.open(DriverKind.LEAN, new DriverSettings(Await.LIMIT))) {
+        Driver driver = Drivers.open(DriverKind.LEAN, DriverSamples.settings(Await.LIMIT))) {
       Endpoint member = cluster.endpoints().get(0);
       try (RawEtcd raw = new RawEtcd(member);
           Compactor compactor =

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.etcdbench.core.record.IterationRecorder;
 import org.etcdbench.core.record.IterationRecording;
 import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.SeriesColumn;
 import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.scenario.Outcome;
@@ -23,15 +23,9 @@ class LoadSeriesTest {
   private List<SeriesPoint> points(long windowNs) {
     IterationRecording recording = recorder.finish();
     IterationResult iteration =
-        new IterationResult(
-            IterationResult.Kind.MEASUREMENT,
-            1,
-            START,
-            windowNs,
-            recording.outcomes(),
-            Map.of(),
-            0,
-            null);
+        ResultParts.iteration(windowNs, recording.outcomes())
+            .with(IterationResult::startedAt, START)
+            .build();
     return LoadSeries.of(iteration, recording.intervals());
   }
 

@@ -2,10 +2,8 @@ package org.etcdbench.core.run.internal.order;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterProvider;
@@ -17,16 +15,18 @@ import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.SharedCluster;
 import org.etcdbench.core.result.member.ActiveAlarm;
 import org.etcdbench.core.run.FreshMembers;
 import org.etcdbench.core.run.LineRecorder;
-import org.etcdbench.core.run.Session;
+import org.etcdbench.core.run.Plans;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 
@@ -71,17 +71,7 @@ class ClusterPoolTest {
   private static RunOrder.Entry entry(int members, int clients, int run) {
     Scenario put = Scenarios.put(members, clients);
     return new RunOrder.Entry(
-        new Scenario(
-            members,
-            DriverKind.LEAN,
-            put.operation(),
-            null,
-            put.target(),
-            put.load(),
-            put.data(),
-            put.warmup(),
-            put.measurement(),
-            put.timeout()),
+        ScenarioBuilder.copyOf(put).members(members).driver(DriverKind.LEAN).build(),
         run,
         false,
         false);
@@ -89,26 +79,14 @@ class ClusterPoolTest {
 
   private static RunResult run(ClusterSnapshot after, int failed, Finding... findings) {
     IterationResult iteration =
-        new IterationResult(
-            IterationResult.Kind.WARMUP,
-            1,
-            Instant.EPOCH,
-            1_000,
-            failed == 0 ? List.of() : List.of(failures(failed)),
-            Map.of(),
-            0,
-            null);
-    return new RunResult(
-        1,
-        1,
-        Instant.EPOCH,
-        "",
-        List.of(),
-        after,
-        after,
-        List.of(iteration),
-        null,
-        List.of(findings));
+        ResultParts.iteration(1_000, failed == 0 ? List.of() : List.of(failures(failed)))
+            .with(IterationResult::kind, IterationResult.Kind.WARMUP)
+            .build();
+    return ResultParts.run(List.of(iteration))
+        .with(RunResult::before, after)
+        .with(RunResult::after, after)
+        .with(RunResult::findings, List.of(findings))
+        .build();
   }
 
   private static OutcomeResult failures(int count) {
@@ -120,7 +98,7 @@ class ClusterPoolTest {
 
   private ClusterPool sharing(FreshMembers fresh) {
     return new ClusterPool(
-        new Session("test", clusters, "test", Time.SYSTEM, listening), Optional.empty(), fresh);
+        Plans.session("test", clusters, "test", Time.SYSTEM, listening), Optional.empty(), fresh);
   }
 
   /** Simulates successful runs in sequence, and returns each one's place on its cluster. */

@@ -3,15 +3,12 @@ package org.etcdbench.core.run.internal.order;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
-import org.etcdbench.core.result.GeneratorResult;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.run.internal.scenario.MeasuredRun;
 import org.junit.jupiter.api.Test;
@@ -23,29 +20,20 @@ class SharedMachineTest {
   /** A run during which the whole generator used 0.4 CPU. */
   private static MeasuredRun run(int position, long requests, double busyPct) {
     IterationResult iteration =
-        new IterationResult(
-            IterationResult.Kind.MEASUREMENT,
-            1,
-            Instant.EPOCH,
-            SECOND_NS,
-            List.of(),
-            Map.of(),
-            0,
-            new GeneratorResult(SECOND_NS, 400_000_000, 30, requests, null, null));
+        ResultParts.iteration(SECOND_NS, List.of())
+            .with(
+                IterationResult::generator,
+                ResultParts.generator(SECOND_NS, 400_000_000, 30, requests, null, null))
+            .build();
     Observations seen =
-        new Observations(List.of(), List.of(), null, new MachineUse(2, busyPct, 0), null);
+        ResultParts.observations(List.of())
+            .with(Observations::machine, new MachineUse(2, busyPct, 0, null))
+            .build();
     return new MeasuredRun(
-        new RunResult(
-            1,
-            position,
-            Instant.EPOCH,
-            "",
-            List.of(),
-            ClusterSnapshot.NONE,
-            ClusterSnapshot.NONE,
-            List.of(iteration),
-            seen,
-            List.of()),
+        ResultParts.run(List.of(iteration))
+            .with(RunResult::position, position)
+            .with(RunResult::observed, seen)
+            .build(),
         List.of());
   }
 

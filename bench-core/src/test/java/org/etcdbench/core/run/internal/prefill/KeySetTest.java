@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KeySetTest {
   private static LongUnaryOperator grownOrder(long count) {
     ExistingKeys all = new ExistingKeys("", null, true);
-    Data data = new Data(8, 8, count, KeyOrder.SEQUENTIAL, 1, null, all, null);
+    Data data = new Data(8, 8, count, KeyOrder.SEQUENTIAL, 1, null, all, null, null);
     return new KeySet(new Keys("", data), new Values(data), data, false).order();
   }
 

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.SeriesColumn;
 import org.etcdbench.core.run.internal.load.LoadSeries;
 import org.etcdbench.core.scenario.PeriodicCompaction;
@@ -21,16 +21,9 @@ class CompactionsTest {
 
   /** Its last 0.1 s have no point of their own. */
   private static final IterationResult MEASURED =
-      new IterationResult(
-          IterationResult.Kind.MEASUREMENT,
-          1,
-          Instant.ofEpochSecond(10),
-          3_100_000_000L,
-          List.of(),
-          Map.of(),
-          0,
-          null,
-          null);
+      ResultParts.iteration(3_100_000_000L, List.of())
+          .with(IterationResult::startedAt, Instant.ofEpochSecond(10))
+          .build();
 
   private static Compactions at(long... epochMs) {
     return new Compactions(LongStream.of(epochMs).mapToObj(Instant::ofEpochMilli).toList());

@@ -22,7 +22,7 @@ class CompilerActivityTest {
 
     for (String pct : percentBySecond.split(" ", -1)) {
       compilers.add(
-          new GeneratorProbe.Stretch(1_000_000_000, 0, 0, Long.parseLong(pct) * 10_000_000));
+          new GeneratorProbe.Stretch(1_000_000_000, 0, 0, Long.parseLong(pct) * 10_000_000, null));
     }
 
     assertThat(compilers.subsided()).isEqualTo(subsided);

@@ -177,7 +177,10 @@ class LongRunTest {
                   List.of(),
                   HeldCluster.of(cluster, this),
                   new RunContext(
-                      new ClusterEdges(cluster, time), Lockstep.alone(), false, progress));
+                      new ClusterEdges(cluster, time, null, false),
+                      Lockstep.alone(),
+                      false,
+                      progress));
       Stream.concat(Stream.of(measured.run()), measured.parts().stream())
           .map(RunResult::measured)
           .forEach(iterations::addAll);

@@ -2,11 +2,10 @@ package org.etcdbench.core.run.internal.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
 import java.util.List;
-import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Scenario;
@@ -24,17 +23,10 @@ class MeasuredRowsTest {
   private final MeasuredRows rows = new MeasuredRows(new Judge(0, false), List.of(SMALL, LARGE));
 
   private static RunResult run(int number) {
-    return new RunResult(
-        number,
-        number,
-        Instant.EPOCH,
-        "",
-        List.of(),
-        ClusterSnapshot.NONE,
-        ClusterSnapshot.NONE,
-        List.of(),
-        null,
-        List.of());
+    return ResultParts.run(List.of())
+        .with(RunResult::run, number)
+        .with(RunResult::position, number)
+        .build();
   }
 
   @Test

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 class ScenarioRunTest {
   private static final Finding CAVEAT = new Finding(Code.SHARED_HOST, "all on one machine");
   private static final Duration LATENCY = Duration.ofMillis(5);
-  private static final IterationLength HUNDRED = new IterationLength.Requests(100);
+  private static final IterationLength HUNDRED = new IterationLength.Requests(100, false);
 
   private final SimulatedTime time = new SimulatedTime();
   private final FakeCluster cluster = new FakeCluster(3);
@@ -105,7 +105,7 @@ class ScenarioRunTest {
 
   @Test
   void writesWhatReadsMustFindBeforehand() throws Exception {
-    Data data = new Data(3, 11, 40, KeyOrder.UNIFORM, 1);
+    Data data = Scenarios.data(3, 11, 40, KeyOrder.UNIFORM, 1);
     FakeDriver finding =
         new FakeDriver(
             FakeDriver.loopOf(time),

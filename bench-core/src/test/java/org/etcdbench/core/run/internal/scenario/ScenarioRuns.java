@@ -51,6 +51,6 @@ public final class ScenarioRuns {
             position,
             caveats,
             HeldCluster.of(cluster, listener),
-            RunContext.alone(new ClusterEdges(cluster, time)));
+            RunContext.alone(new ClusterEdges(cluster, time, null, false)));
   }
 }

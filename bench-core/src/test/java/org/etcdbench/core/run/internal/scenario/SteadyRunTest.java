@@ -26,6 +26,7 @@ import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.core.time.SimulatedTime;
 import org.junit.jupiter.api.Test;
 
@@ -43,17 +44,13 @@ class SteadyRunTest {
   private RunResult run(Load load, LongUnaryOperator latencyMs) throws Exception {
     Scenario put = Scenarios.put(3, 1);
     Scenario scenario =
-        new Scenario(
-            3,
-            put.driver(),
-            put.operation(),
-            null,
-            put.target(),
-            load,
-            put.data(),
-            new Iterations(1, new IterationLength.Steady(WINDOW, LIMIT)),
-            new Iterations(1, new IterationLength.Time(MEASURED)),
-            Duration.ofSeconds(1));
+        ScenarioBuilder.copyOf(put)
+            .members(3)
+            .load(load)
+            .warmup(new Iterations(1, new IterationLength.Steady(WINDOW, LIMIT)))
+            .measurement(new Iterations(1, new IterationLength.Time(MEASURED)))
+            .timeout(Duration.ofSeconds(1))
+            .build();
     FakeDriver driver =
         new FakeDriver(
             FakeDriver.loopOf(time),
@@ -149,20 +146,17 @@ class SteadyRunTest {
     Rate.Phases phases =
         new Rate.Phases(
             List.of(
-                new Phase(Duration.ZERO, second, 100, 100), new Phase(second, second, 100, 200)));
+                new Phase(Duration.ZERO, second, 100, 100, null, null),
+                new Phase(second, second, 100, 200, null, null)));
     Scenario put = Scenarios.put(3, 1);
     Scenario scenario =
-        new Scenario(
-            3,
-            put.driver(),
-            put.operation(),
-            null,
-            put.target(),
-            new OpenLoad(1, phases, Arrival.CONSTANT, 10),
-            put.data(),
-            new Iterations(1, new IterationLength.Requests(50)),
-            new Iterations(1, new IterationLength.Time(phases.length())),
-            Duration.ofSeconds(1));
+        ScenarioBuilder.copyOf(put)
+            .members(3)
+            .load(new OpenLoad(1, phases, Arrival.CONSTANT, 10))
+            .warmup(new Iterations(1, new IterationLength.Requests(50, false)))
+            .measurement(new Iterations(1, new IterationLength.Time(phases.length())))
+            .timeout(Duration.ofSeconds(1))
+            .build();
 
     RunResult run =
         ScenarioRuns.execute(

@@ -43,19 +43,30 @@ class SensitivityTest {
   private static String detectable(GatedFigure... figures) {
     GateRules rules = new GateRules(GateRules.DEFAULT_METRICS, Tolerances.parse(List.of()), 0.001);
     return GateSentences.detectable(
-        new GateReport("old", "new", "quick", rules, List.of(figures), List.of(), null, List.of()));
+        new GateReport(
+            "old",
+            "new",
+            "quick",
+            rules,
+            List.of(figures),
+            List.of(),
+            null,
+            List.of(),
+            List.of("old"),
+            List.of(),
+            List.of()));
   }
 
   private static GatedFigure figure(String test, Metric metric, double visible) {
     RatioEstimate same = new RatioEstimate(RatioEstimate.Design.RESULTS, 10, 1, 1, null, 1, 0.5);
     Candidate candidate =
         new Candidate(
-            new GatedRow(test, test),
+            new GatedRow(test, test, false, List.of(), List.of(), false, false),
             new Difference(metric, 1, 1, same, ""),
             same,
             new RunScores("nights", List.of(1.0), List.of(1.0)),
             Double.NaN,
             0.05);
-    return new GatedFigure(candidate, 1, GateVerdict.INCONCLUSIVE, "", null, visible);
+    return new GatedFigure(candidate, 1, GateVerdict.INCONCLUSIVE, "", null, visible, null);
   }
 }

@@ -11,8 +11,10 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Cause.Kind;
 import org.etcdbench.core.result.Indicator;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.report.format.Resources;
 import org.etcdbench.report.internal.doc.Section;
@@ -51,17 +53,9 @@ public class BottleneckSectionTest {
     BenchResult plain = ResultSamples.twoSizes();
     List<ScenarioResult> rows = new ArrayList<>();
     for (ScenarioResult row : plain.scenarios()) {
-      rows.add(new ScenarioResult(row.scenario(), row.runs(), row.verdict(), cause(row)));
+      rows.add(RecordBuilder.copyOf(row).with(ScenarioResult::cause, cause(row)).build());
     }
-    return new BenchResult(
-        plain.schemaVersion(),
-        plain.id(),
-        plain.status(),
-        plain.startedAt(),
-        plain.endedAt(),
-        plain.profile(),
-        plain.environment(),
-        rows);
+    return RecordBuilder.copyOf(plain).with(BenchResult::scenarios, rows).build();
   }
 
   private static Cause cause(ScenarioResult row) {
@@ -77,7 +71,7 @@ public class BottleneckSectionTest {
         put
             ? "Mean latency 2.50 ms: 0.90 ms for the leader's WAL sync, 1.40 ms in parallel for the quorum's WAL sync; the remaining 1.10 ms is spent waiting for batches, queues or CPU"
             : "";
-    return new Cause(
+    return ResultParts.cause(
         kind,
         large && put ? List.of(Kind.BACKEND_COMMIT) : List.of(),
         text,

@@ -16,9 +16,11 @@ import org.etcdbench.core.result.LogEvents.Kind;
 import org.etcdbench.core.result.LogEvents.Sample;
 import org.etcdbench.core.result.MemberEvents;
 import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ServerCount;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.format.Resources;
 import org.junit.jupiter.api.AfterEach;
@@ -59,7 +61,11 @@ class CheckSectionTest {
         THREE,
         List.of(
             observed(
-                samples, THREE, new Observations(List.of(), List.of(quiet), null, null, null))));
+                samples,
+                THREE,
+                ResultParts.observations(List.of())
+                    .with(Observations::logs, List.of(quiet))
+                    .build())));
 
     assertThat(text(samples.build())).isEmpty();
   }
@@ -88,21 +94,26 @@ class CheckSectionTest {
             new MemberEvents("m2", 9, null, List.of(lost)),
             new MemberEvents("m3", 0, "m3.log (No such file or directory)", List.of()));
     Observations calm =
-        new Observations(
-            List.of(),
-            List.of(),
-            pauses(List.of(), new Hiccups(500, 900_000, 100_000, 800_000, 0, 0, 0)),
-            null,
-            new ServerCount("grpc_server_handled_total{grpc_method=Put}", 10_000, 10_001));
+        ResultParts.observations(List.of())
+            .with(
+                Observations::pauses,
+                pauses(List.of(), new Hiccups(500, 900_000, 100_000, 800_000, 0, 0, 0)))
+            .with(
+                Observations::serverCount,
+                new ServerCount("grpc_server_handled_total{grpc_method=Put}", 10_000, 10_001))
+            .build();
     Observations paused =
-        new Observations(
-            List.of(),
-            logs,
-            pauses(
-                List.of(new Collector("PS Scavenge", 2, 6 * NS_PER_MS, 4 * NS_PER_MS)),
-                new Hiccups(500, 14 * NS_PER_MS, 2 * NS_PER_MS, 9 * NS_PER_MS, 7, 1, 0)),
-            null,
-            new ServerCount("grpc_server_handled_total{grpc_method=Put}", 10_000, 10_900));
+        ResultParts.observations(List.of())
+            .with(Observations::logs, logs)
+            .with(
+                Observations::pauses,
+                pauses(
+                    List.of(new Collector("PS Scavenge", 2, 6 * NS_PER_MS, 4 * NS_PER_MS)),
+                    new Hiccups(500, 14 * NS_PER_MS, 2 * NS_PER_MS, 9 * NS_PER_MS, 7, 1, 0)))
+            .with(
+                Observations::serverCount,
+                new ServerCount("grpc_server_handled_total{grpc_method=Put}", 10_000, 10_900))
+            .build();
     samples.row(THREE, List.of(observed(samples, THREE, calm)));
     samples.row(SEVEN, List.of(observed(samples, SEVEN, paused)));
     return samples.build();
@@ -134,16 +145,6 @@ class CheckSectionTest {
 
   private static RunResult observed(ResultSamples samples, Scenario scenario, Observations seen) {
     RunResult run = samples.run(scenario, 1, 2, 0);
-    return new RunResult(
-        run.run(),
-        run.position(),
-        run.startedAt(),
-        run.keyPrefix(),
-        run.pinned(),
-        run.before(),
-        run.after(),
-        run.iterations(),
-        seen,
-        run.findings());
+    return RecordBuilder.copyOf(run).with(RunResult::observed, seen).build();
   }
 }

@@ -2,35 +2,29 @@ package org.etcdbench.report.internal.view.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
 import java.util.List;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
-import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.junit.jupiter.api.Test;
 
 class ClusterNotesTest {
   private static final long MIB = 1 << 20;
 
   private static MemberStatus member(String name, long applied, long mib, long inUseMib) {
-    return new MemberStatus(
-        name,
-        "http://" + name + ":2379",
-        "id-" + name,
-        "3.6.4",
-        false,
-        false,
-        2,
-        100,
-        applied,
-        mib * MIB,
-        inUseMib * MIB,
-        List.of());
+    return ResultParts.member(name, "http://" + name + ":2379", "id-" + name)
+        .with(MemberStatus::version, "3.6.4")
+        .with(MemberStatus::raftIndex, 100)
+        .with(MemberStatus::raftAppliedIndex, applied)
+        .with(MemberStatus::dbSizeBytes, mib * MIB)
+        .with(MemberStatus::dbSizeInUseBytes, inUseMib * MIB)
+        .build();
   }
 
   private static String text(MemberStatus... after) {
@@ -40,20 +34,19 @@ class ClusterNotesTest {
   private static String text(List<Finding> findings, MemberStatus... after) {
     ClusterSnapshot snapshot = ClusterSnapshot.of(List.of(after));
     RunResult run =
-        new RunResult(
-            1, 1, Instant.EPOCH, "", List.of(), snapshot, snapshot, List.of(), null, findings);
+        ResultParts.run(List.of())
+            .with(RunResult::before, snapshot)
+            .with(RunResult::after, snapshot)
+            .with(RunResult::findings, findings)
+            .build();
     BenchResult empty = new ResultSamples().build();
     BenchResult result =
-        new BenchResult(
-            empty.schemaVersion(),
-            empty.id(),
-            empty.status(),
-            empty.startedAt(),
-            empty.endedAt(),
-            empty.profile(),
-            empty.environment(),
-            List.of(
-                new ScenarioResult(ResultSamples.put(3), List.of(run), new Verdict(List.of()))));
+        RecordBuilder.copyOf(empty)
+            .with(
+                BenchResult::scenarios,
+                List.of(
+                    ResultParts.row(ResultSamples.put(3), List.of(run), new Verdict(List.of()))))
+            .build();
     return String.join(" ", new ClusterNotes(result).lines());
   }
 

@@ -12,10 +12,10 @@ import org.etcdbench.core.result.OpenSamples;
 import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
-import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
@@ -23,10 +23,11 @@ import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.format.ComparisonText;
 import org.etcdbench.report.internal.write.TerminalWriter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,15 +101,11 @@ class ComparisonSectionTest {
     Scenario put = ResultSamples.put(3);
     IterationResult iteration = samples.iteration(put, IterationResult.Kind.MEASUREMENT, 1, 2, 0);
     IterationResult longer =
-        new IterationResult(
-            iteration.kind(),
-            1,
-            iteration.startedAt(),
-            iteration.windowNs() * 2,
-            iteration.outcomes(),
-            iteration.errorTexts(),
-            0,
-            null);
+        RecordBuilder.copyOf(iteration)
+            .with(IterationResult::index, 1)
+            .with(IterationResult::windowNs, iteration.windowNs() * 2)
+            .with(IterationResult::generator, null)
+            .build();
     RunResult run = samples.run(1, List.of(longer));
 
     assertThat(table(ScenarioKey.MEMBERS, samples.row(put, List.of(run)).build()))
@@ -120,7 +117,6 @@ class ComparisonSectionTest {
 
   @ParameterizedTest
   @EnumSource(ScenarioKey.class)
-  @SuppressWarnings("deprecation")
   @QuickSystemTest
   void staysWithinItsWidthWhateverTheNames(ScenarioKey key) throws IOException {
     String longest = "m" + "x".repeat(62);
@@ -135,7 +131,8 @@ class ComparisonSectionTest {
     samples.row(open, new OpenSamples().runs(samples, open, 1), ELECTION, ERRORS);
     BenchResult result = samples.build();
     StringBuilder out = new StringBuilder();
-    new ComparisonText(result).write(Comparison.by(key, result), out);
+    TerminalWriter.PLAIN.writeFull(
+        ComparisonView.of(Comparison.by(key, result), List.of(result)), out);
     String table = out.toString();
 
     assertThat(table.lines())
@@ -189,15 +186,11 @@ class ComparisonSectionTest {
     List<OutcomeResult> late = new OpenSamples().overloaded(1, 1000, 2).outcomes();
     IterationResult iteration = samples.iteration(put, IterationResult.Kind.MEASUREMENT, 1, 2, 0);
     IterationResult slow =
-        new IterationResult(
-            iteration.kind(),
-            1,
-            iteration.startedAt(),
-            iteration.windowNs(),
-            late,
-            iteration.errorTexts(),
-            0,
-            null);
+        RecordBuilder.copyOf(iteration)
+            .with(IterationResult::index, 1)
+            .with(IterationResult::outcomes, late)
+            .with(IterationResult::generator, null)
+            .build();
     BenchResult result =
         samples
             .row(put, List.of(samples.run(1, List.of(slow))))
@@ -210,18 +203,18 @@ class ComparisonSectionTest {
   }
 
   private static Scenario extreme(int members, Consistency consistency, String target, int key) {
-    Iterations iterations = new Iterations(1, new IterationLength.Requests(1000));
-    return new Scenario(
-        members,
-        DriverKind.LEAN,
-        Operation.RANGE,
-        consistency,
-        Target.of(target),
-        new ClosedLoad(100_000, 100_000),
-        new Data(key, 1_500_000, key * 1_000_000_000L, KeyOrder.SEQUENTIAL, 1),
-        iterations,
-        iterations,
-        Duration.ofSeconds(5));
+    Iterations iterations = new Iterations(1, new IterationLength.Requests(1000, false));
+    return new ScenarioBuilder()
+        .members(members)
+        .operation(Operation.RANGE)
+        .consistency(consistency)
+        .target(Target.of(target))
+        .load(new ClosedLoad(100_000, 100_000))
+        .data(Scenarios.data(key, 1_500_000, key * 1_000_000_000L, KeyOrder.SEQUENTIAL, 1))
+        .warmup(iterations)
+        .measurement(iterations)
+        .timeout(Duration.ofSeconds(5))
+        .build();
   }
 
   private static String table(ScenarioKey key, BenchResult result) throws IOException {

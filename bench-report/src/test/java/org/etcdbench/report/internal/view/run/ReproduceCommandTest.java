@@ -11,14 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.ClusterKind.Site;
 import org.etcdbench.core.result.ImportedFigures;
 import org.etcdbench.core.result.ImportedRow;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.report.summary.Summary;
 import org.junit.jupiter.api.Test;
 
@@ -80,7 +81,8 @@ class ReproduceCommandTest {
   @Test
   void startsAndSecuresMembersAsTheyWere() {
     assertThat(
-            new ReproduceCommand(on(new ClusterKind(Site.DOCKER, true, true), profile("quick")))
+            new ReproduceCommand(
+                    on(new ClusterKind(Site.DOCKER, true, true, null), profile("quick")))
                 .command())
         .isEqualTo(
             "./etcd-bench run quick --cluster docker --tls --auth --etcd-version 3.6.4 --driver lean");
@@ -99,7 +101,8 @@ class ReproduceCommandTest {
   @Test
   void asksForNoMembersWhereThereWereNone() {
     assertThat(
-            new ReproduceCommand(on(new ClusterKind(Site.NONE, false, false), profile("quick")))
+            new ReproduceCommand(
+                    on(new ClusterKind(Site.NONE, false, false, null), profile("quick")))
                 .command())
         .isEqualTo("./etcd-bench run quick --driver lean");
   }
@@ -110,18 +113,19 @@ class ReproduceCommandTest {
         new ImportedRow(
             "put.txt, line 9",
             Set.of(),
-            new ImportedFigures(null, 1443.0, null, null, 4.5e6, null, null, Map.of(), 0));
+            new ImportedFigures(null, 1443.0, null, null, 4.5e6, null, null, Map.of(), 0),
+            null,
+            null);
     BenchResult of = new ResultSamples().build();
     BenchResult result =
-        new BenchResult(
-            of.schemaVersion(),
-            of.id(),
-            of.status(),
-            of.startedAt(),
-            of.endedAt(),
-            new ProfileSource("tables/by hand.md, put.txt", "| qps |", List.of("members=3")),
-            of.environment(),
-            List.of(ScenarioResult.of(ResultSamples.put(3), row, new Verdict(List.of()))));
+        RecordBuilder.copyOf(of)
+            .with(
+                BenchResult::profile,
+                ResultParts.profile("tables/by hand.md, put.txt", "| qps |", List.of("members=3")))
+            .with(
+                BenchResult::scenarios,
+                List.of(ScenarioResult.of(ResultSamples.put(3), row, new Verdict(List.of()))))
+            .build();
     ReproduceCommand reproduce = new ReproduceCommand(result);
 
     assertThat(reproduce.command())

@@ -7,10 +7,12 @@ import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.report.internal.doc.Block;
 import org.junit.jupiter.api.Test;
 
@@ -139,16 +141,10 @@ class SweepTest {
   private static Scenario put(int members, int conns, int clients, int valueBytes) {
     Scenario put = ResultSamples.put(members);
     Data data = put.data();
-    return new Scenario(
-        members,
-        put.driver(),
-        put.operation(),
-        null,
-        put.target(),
-        new ClosedLoad(conns, clients),
-        new Data(data.keySizeBytes(), valueBytes, data.keySpace(), data.keyOrder(), data.seed()),
-        put.warmup(),
-        put.measurement(),
-        put.timeout());
+    return ScenarioBuilder.copyOf(put)
+        .members(members)
+        .load(new ClosedLoad(conns, clients))
+        .data(RecordBuilder.copyOf(data).with(Data::valueSizeBytes, valueBytes).build())
+        .build();
   }
 }

@@ -13,12 +13,14 @@ import org.etcdbench.core.result.LogEvents;
 import org.etcdbench.core.result.LogEvents.Kind;
 import org.etcdbench.core.result.MemberEvents;
 import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.SeriesColumn;
 import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.core.result.SeriesPoint;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.internal.view.run.TimeEvents.Found;
 import org.jspecify.annotations.Nullable;
@@ -119,19 +121,9 @@ class TimeEventsTest {
   private static Found found(MemberEvents... logs) throws IOException {
     ResultSamples samples = new ResultSamples();
     RunResult run = samples.run(PUT, 1, 1.6, 0);
-    Observations seen = new Observations(List.of(), List.of(logs), null, null, null);
-    RunResult observed =
-        new RunResult(
-            run.run(),
-            run.position(),
-            run.startedAt(),
-            run.keyPrefix(),
-            run.pinned(),
-            run.before(),
-            run.after(),
-            run.iterations(),
-            seen,
-            run.findings());
+    Observations seen =
+        ResultParts.observations(List.of()).with(Observations::logs, List.of(logs)).build();
+    RunResult observed = RecordBuilder.copyOf(run).with(RunResult::observed, seen).build();
     ScenarioResult row = samples.row(PUT, List.of(observed)).build().scenarios().get(0);
     return found(row, load());
   }

@@ -79,7 +79,7 @@ class MemberPagesTest {
   private static MemberPages match(URI... urls) throws Exception {
     List<MetricsTarget> assumed =
         IntStream.range(0, urls.length)
-            .mapToObj(i -> new MetricsTarget(NAMES.get(i), urls[i]))
+            .mapToObj(i -> new MetricsTarget(NAMES.get(i), urls[i], null))
             .toList();
     return MemberPages.match(assumed, Map.of(), IDS, Access.OPEN, Time.SYSTEM);
   }
