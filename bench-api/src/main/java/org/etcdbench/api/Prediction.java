@@ -15,6 +15,9 @@ import org.etcdbench.report.summary.internal.run.FaultTolerance;
  * The predicted, not measured, performance after a change of membership. Apart from {@link
  * #clients}, the figures are about writes to the leader.
  *
+ * <p>Only the library creates this record. Its constructor is not supported API, and can change in
+ * any release.
+ *
  * @param from the measured test
  * @param members the predicted size
  * @param meanLatencyMs empty if the model does not support it
@@ -45,39 +48,10 @@ public record Prediction(
     remarks = List.copyOf(remarks);
   }
 
-  /** Creates a prediction for the leader's clients only. */
-  public Prediction(
-      Row from,
-      int members,
-      Optional<Estimate> meanLatencyMs,
-      Optional<Estimate> throughputPerSec,
-      Optional<String> withheld,
-      Optional<Estimate> p99LatencyMs,
-      String newMembers,
-      List<String> remarks) {
-    this(
-        from,
-        members,
-        meanLatencyMs,
-        throughputPerSec,
-        withheld,
-        p99LatencyMs,
-        newMembers,
-        remarks,
-        Optional.empty());
-  }
-
-  /** Creates a prediction of the mean and the throughput only. */
-  public Prediction(
-      Row from,
-      int members,
-      Optional<Estimate> meanLatencyMs,
-      Optional<Estimate> throughputPerSec,
-      Optional<String> withheld) {
-    this(from, members, meanLatencyMs, throughputPerSec, withheld, Optional.empty(), "", List.of());
-  }
-
-  /** A predicted value, with an interval for the model's error and the variation between runs. */
+  /**
+   * A predicted value, with an interval for the model's error and the variation between runs. Its
+   * constructor is not supported API.
+   */
   public record Estimate(double value, double low, double high) {}
 
   /** Returns how many members can fail without losing the quorum. */

@@ -5,6 +5,9 @@ import java.util.Locale;
 /**
  * The quotient of two rows' figures, with its 95% confidence interval.
  *
+ * <p>Only the library creates this record. Its constructor is not supported API, and can change in
+ * any release.
+ *
  * @param what a description of the ratio, used in messages
  * @param low 0 if the measurements bound the ratio only from above
  * @param high infinite if they bound it only from below

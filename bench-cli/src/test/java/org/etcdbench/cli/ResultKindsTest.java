@@ -17,6 +17,7 @@ import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.result.store.Summaries;
+import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.report.trend.TestBed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +35,8 @@ class ResultKindsTest {
 
   /** The same rows and profile as the disturbance, a day earlier, but without its events. */
   private Path earlierRun() throws IOException {
-    BenchResult rows = disturbance.details();
+    BenchResult rows =
+        RecordBuilder.copyOf(disturbance.details()).with(BenchResult::disturbance, null).build();
     return KeptResults.keep(folder, rows.startedAt().minus(Duration.ofDays(1)).toString(), rows);
   }
 
@@ -88,17 +90,12 @@ class ResultKindsTest {
     Instant at = search.startedAt().plus(Duration.ofDays(day));
     try (ResultStore store = ResultStore.create(folder, at, search.profile().name())) {
       store.finish(
-          new BenchResult(
-              search.schemaVersion(),
-              store.id(),
-              search.status(),
-              at,
-              at.plusSeconds(60),
-              search.profile(),
-              search.environment(),
-              rows,
-              search.searches(),
-              null));
+          RecordBuilder.copyOf(search)
+              .with(BenchResult::id, store.id())
+              .with(BenchResult::startedAt, at)
+              .with(BenchResult::endedAt, at.plusSeconds(60))
+              .with(BenchResult::scenarios, rows)
+              .build());
       return store.directory();
     }
   }

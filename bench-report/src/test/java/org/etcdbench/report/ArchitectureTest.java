@@ -86,7 +86,6 @@ class ArchitectureTest {
           "internal.write",
           "internal.json",
           "internal.benchmark",
-          "html",
           "format.internal.export",
           "format",
           "operator",
@@ -97,28 +96,23 @@ class ArchitectureTest {
   private static final List<String> ORDER =
       Stream.of(STATISTICS, DECISIONS, SUMMARIES, VIEWS, FORMATS).flatMap(List::stream).toList();
 
-  /** The uses of a later package, each of a type that cannot move to an earlier one. */
+  /** The permitted uses of a later package. */
   private static final Set<Use> AGAINST_THE_ORDER =
       Set.of(
-          // ComparedKey is a released interface
           new Use("compare.internal.pairing.ComparedKeys", "compare.ComparedKey"),
-          // the released Forecaster.predict takes a MembershipPlan, which fixes its package
           new Use("scaleout.Forecaster", "internal.scaleout.MembershipPlan"),
           new Use("scaleout.Outcome", "internal.scaleout.MembershipPlan"),
           new Use("scaleout.OutcomeRemarks", "internal.scaleout.MembershipPlan"),
-          // released methods of these classes return the released record PlainTable
           new Use("scaleout.Explanation", "table.PlainTable"),
           new Use("summary.LogTables", "table.PlainTable"),
           new Use("summary.StorageTables", "table.PlainTable"),
-          // PhaseLine is a released record
           new Use("summary.TestRows", "table.PhaseLine"),
-          // a finding holds the released record TrendRow, and the released enum TrendAnswer.Badge
           new Use("summary.internal.trend.TrendFinding", "summary.TrendRow"),
           new Use("summary.internal.trend.TrendFinding", "summary.TrendAnswer"));
 
   /**
-   * These follow the order, but their targets are released classes in subpackages of {@code
-   * format}, which itself comes after the views and writers.
+   * These follow the order, but their targets are in subpackages of {@code format}, which itself
+   * comes after the views and writers.
    */
   private static final Set<Use> INTO_FORMAT =
       Set.of(

@@ -49,11 +49,6 @@ public sealed interface Experiment {
     public Disturb {
       variants = List.copyOf(variants);
     }
-
-    /** Creates a disturbance of a single configuration. */
-    public Disturb(boolean allowQuorumLoss) {
-      this(allowQuorumLoss, List.of());
-    }
   }
 
   /** Puts a load on an existing cluster while its operator changes it. */

@@ -28,11 +28,6 @@ public record RunProfile(
     impliedKeys = Set.copyOf(impliedKeys);
   }
 
-  /** Creates a profile whose overrides are all the user's. */
-  public RunProfile(String fileName, String text, List<ProfileOverride> overrides) {
-    this(fileName, text, overrides, Set.of());
-  }
-
   /**
    * Reads a file.
    *

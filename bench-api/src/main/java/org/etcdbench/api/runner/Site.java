@@ -73,11 +73,6 @@ public sealed interface Site {
      *
      * @param allMembers whether to add the other members from the cluster's member list
      */
-    public record Endpoints(List<URI> urls, Access access, boolean allMembers) {
-      /** Uses only these URLs. */
-      public Endpoints(List<URI> urls, Access access) {
-        this(urls, access, false);
-      }
-    }
+    public record Endpoints(List<URI> urls, Access access, boolean allMembers) {}
   }
 }

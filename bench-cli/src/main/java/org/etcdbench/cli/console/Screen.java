@@ -41,16 +41,6 @@ public record Screen(
   /** Tables do not fit in fewer columns. */
   private static final int MIN_WIDTH = 60;
 
-  public Screen(int width, @Nullable PrintWriter coloured, @Nullable PrintWriter live) {
-    this(width, coloured, live, IN_CHECKOUT, null);
-  }
-
-  /** Creates a screen on which progress is printed as lines. */
-  public Screen(
-      int width, @Nullable PrintWriter coloured, @Nullable PrintWriter live, String program) {
-    this(width, coloured, live, program, null);
-  }
-
   /** Reads the terminal's capabilities from the environment. */
   public static Screen of(Map<String, String> environment, StandardStreams streams) {
     return of(environment, streams, new ProcessWindow(), Ticker.BACKGROUND);

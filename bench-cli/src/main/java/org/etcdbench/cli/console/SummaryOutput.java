@@ -19,7 +19,6 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.view.Views;
 import org.etcdbench.report.internal.view.capacity.CapacityView;
-import org.etcdbench.report.internal.view.disturb.DisturbView;
 import org.etcdbench.report.internal.view.gate.TargetNotes;
 import org.etcdbench.report.internal.view.pprof.PprofView;
 import org.etcdbench.report.internal.view.summary.InterleavedView;
@@ -27,7 +26,6 @@ import org.etcdbench.report.internal.view.summary.SideBySideView;
 import org.etcdbench.report.internal.view.summary.SummaryView;
 import org.etcdbench.report.internal.view.summary.TuningView;
 import org.etcdbench.report.summary.CapacityChange;
-import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.Targets;
@@ -115,11 +113,6 @@ public final class SummaryOutput {
       boolean runnable = Invocations.hasInputs(List.of(result));
       print(CapacityView.of(result, command -> runnable ? command.text(screen.program()) : ""));
     }
-  }
-
-  /** Prints the impact of each event. */
-  public void print(DisturbAnswer disturbed) {
-    print(DisturbView.of(disturbed, false));
   }
 
   /** Prints the summary of a disturb or storage result. */

@@ -19,25 +19,15 @@ public record Surroundings(
     Confirmation confirmation,
     Screen screen) {
 
-  /** Creates an environment without a terminal screen. */
-  public Surroundings(
-      Map<String, String> environment,
-      Path home,
-      Time time,
-      PasswordPrompt prompt,
-      Leftovers leftovers,
-      Confirmation confirmation) {
-    this(environment, home, time, prompt, leftovers, confirmation, Screen.NONE);
-  }
-
-  /** Creates an environment that skips confirmations and does not report leftovers. */
-  public Surroundings(
-      Map<String, String> environment, Path home, Time time, PasswordPrompt prompt) {
-    this(environment, home, time, prompt, new Leftovers(), Confirmation.NOBODY);
-  }
-
   /** Creates a non-interactive environment. */
   public Surroundings(Map<String, String> environment, Path home, Time time) {
-    this(environment, home, time, PasswordPrompt.NOBODY);
+    this(
+        environment,
+        home,
+        time,
+        PasswordPrompt.NOBODY,
+        new Leftovers(),
+        Confirmation.NOBODY,
+        Screen.NONE);
   }
 }

@@ -41,65 +41,9 @@ public record DockerSettings(
     env = Map.copyOf(env);
   }
 
-  /** Creates settings without extra environment variables. */
-  public DockerSettings(
-      EtcdImage image,
-      List<String> args,
-      Path workRoot,
-      Path failedLogs,
-      @Nullable LocalSecurity security,
-      VersionPrefix version,
-      CpuDemand demand) {
-    this(image, args, workRoot, failedLogs, security, version, demand, Map.of());
-  }
-
-  /** For one cluster at a time, with at most {@code largest} members. */
-  public DockerSettings(
-      EtcdImage image,
-      List<String> args,
-      Path workRoot,
-      Path failedLogs,
-      @Nullable LocalSecurity security,
-      VersionPrefix version,
-      CpuShare cpus,
-      int largest) {
-    this(image, args, workRoot, failedLogs, security, version, CpuDemand.of(cpus, largest));
-  }
-
-  /** Creates settings without CPU limits. */
-  public DockerSettings(
-      EtcdImage image,
-      List<String> args,
-      Path workRoot,
-      Path failedLogs,
-      @Nullable LocalSecurity security,
-      VersionPrefix version) {
-    this(image, args, workRoot, failedLogs, security, version, CpuShare.Rule.SHARED, 1);
-  }
-
-  /** Creates settings that accept any etcd version. */
-  public DockerSettings(
-      EtcdImage image,
-      List<String> args,
-      Path workRoot,
-      Path failedLogs,
-      @Nullable LocalSecurity security) {
-    this(image, args, workRoot, failedLogs, security, VersionPrefix.ANY);
-  }
-
-  /** Creates settings without TLS or authentication. */
-  public DockerSettings(EtcdImage image, List<String> args, Path workRoot, Path failedLogs) {
-    this(image, args, workRoot, failedLogs, null);
-  }
-
   /** The requested CPU share per member. */
   public CpuShare cpus() {
     return demand.asked();
-  }
-
-  /** The size of the largest cluster. */
-  public int largest() {
-    return demand.largest();
   }
 
   Optional<LocalSecurity> secured() {

@@ -9,7 +9,6 @@ import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
@@ -83,13 +82,6 @@ public record TlsMaterial(
       throw new IllegalStateException(
           "the Java runtime cannot initialize TLS: " + e.getMessage(), e);
     }
-  }
-
-  /** Returns parameters that enable TLS 1.3 and 1.2. */
-  public SSLParameters sslParameters() {
-    SSLParameters parameters = new SSLParameters();
-    parameters.setProtocols(protocols());
-    return parameters;
   }
 
   /** Returns the enabled TLS versions. */

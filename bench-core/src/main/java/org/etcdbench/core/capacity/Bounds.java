@@ -14,9 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Bounds(
     @Nullable RateEvidence holds, @Nullable RateEvidence fails, List<RateEvidence> undecided) {
-  /** The bounds before any trial. */
-  public static final Bounds NONE = new Bounds(null, null, List.of());
-
   public Bounds {
     Objects.requireNonNull(undecided, "undecided is null");
     undecided = List.copyOf(undecided);
@@ -30,10 +27,5 @@ public record Bounds(
   /** The lowest rate that fails; empty if none is known. */
   public Optional<RateEvidence> upper() {
     return Optional.ofNullable(fails);
-  }
-
-  /** Whether both bounds are known and within this factor: 1.05 for 5%. */
-  public boolean within(double width) {
-    return holds != null && fails != null && fails.perSec() <= holds.perSec() * width * (1 + 1e-9);
   }
 }

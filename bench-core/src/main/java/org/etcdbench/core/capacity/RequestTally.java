@@ -59,15 +59,6 @@ public final class RequestTally {
     }
   }
 
-  /**
-   * Records a completed request.
-   *
-   * @param responseNs measured from the scheduled time
-   */
-  public void ended(long dueNs, boolean succeeded, long responseNs) {
-    count(criterion -> true, dueNs, succeeded, responseNs);
-  }
-
   /** Records the completion of a request that was passed to {@link #made}. */
   public void ended(Operation kind, long dueNs, boolean succeeded, long responseNs) {
     count(

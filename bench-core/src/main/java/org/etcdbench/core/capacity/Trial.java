@@ -21,11 +21,6 @@ public record Trial(
     lateness = List.copyOf(lateness);
   }
 
-  /** A trial without a reference load. */
-  public Trial(double perSec, boolean overloaded, List<Lateness> lateness) {
-    this(perSec, overloaded, lateness, null);
-  }
-
   Optional<Double> reference() {
     return Optional.ofNullable(referencePerSec);
   }

@@ -132,11 +132,6 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
     return views().stream().map(View::status).toList();
   }
 
-  /** Like {@link #statuses}, but makes up to three attempts if a member does not respond. */
-  public List<MemberStatus> awaitStatuses() {
-    return awaitViews().stream().map(View::status).toList();
-  }
-
   /**
    * Like {@link #awaitStatuses}, but logs in first if a member requires that, as etcd 3.5.30 does.
    * Asking without a token first explains a failed connection better.

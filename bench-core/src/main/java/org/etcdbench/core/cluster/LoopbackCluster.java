@@ -47,15 +47,6 @@ public final class LoopbackCluster extends PlaceholderCluster implements Cluster
     }
   }
 
-  /**
-   * Like {@link #start}, with a much lighter server. It serves only the lean driver's key-value
-   * requests, with one fixed response.
-   */
-  public static LoopbackCluster startCanned(List<String> members, boolean tls)
-      throws ClusterException {
-    return startCanned(members, tls, false);
-  }
-
   /** Like {@link #startCanned(List, boolean)}, optionally with some responses of about 100 kB. */
   public static LoopbackCluster startCanned(
       List<String> members, boolean tls, boolean largeResponses) throws ClusterException {

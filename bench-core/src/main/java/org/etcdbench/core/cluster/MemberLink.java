@@ -26,8 +26,6 @@ import io.etcd.jetcd.api.MemberAddRequest;
 import io.etcd.jetcd.api.MemberAddResponse;
 import io.etcd.jetcd.api.MemberListRequest;
 import io.etcd.jetcd.api.MemberListResponse;
-import io.etcd.jetcd.api.MemberPromoteRequest;
-import io.etcd.jetcd.api.MemberPromoteResponse;
 import io.etcd.jetcd.api.MemberRemoveRequest;
 import io.etcd.jetcd.api.MemberRemoveResponse;
 import io.etcd.jetcd.api.MoveLeaderRequest;
@@ -276,12 +274,6 @@ public final class MemberLink implements AutoCloseable {
                 MemberRemoveResponse::getHeader,
                 MoreExecutors.directExecutor()),
         Function.identity());
-  }
-
-  /** Like {@link #promoteLearner}, with the whole response. Needs jetcd 0.8.6 or later. */
-  public CompletableFuture<Answer<MemberPromoteResponse>> promote(long id) {
-    MemberPromoteRequest request = MemberPromoteRequest.newBuilder().setID(id).build();
-    return timed(() -> cluster().memberPromote(request), MemberPromoteResponse::getHeader);
   }
 
   /** Removes a member from the cluster, which makes its process exit. */

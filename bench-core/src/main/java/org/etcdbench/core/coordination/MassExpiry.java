@@ -84,23 +84,6 @@ public final class MassExpiry implements AutoCloseable {
     }
   }
 
-  /**
-   * Creates an instance that holds no leases yet, and takes ownership of the coordinator.
-   *
-   * @param ttl the TTL to request, in whole seconds
-   * @param prefix a key prefix that no other client writes to
-   * @param broken collects guarantee violations
-   */
-  public MassExpiry(
-      Coordinator coordinator,
-      Duration ttl,
-      String prefix,
-      Ends ends,
-      BrokenPromises broken,
-      Time time) {
-    this(List.of(coordinator), ttl, prefix, ends, broken, time);
-  }
-
   /** Uses one renewal stream per coordinator, and the first coordinator for all other calls. */
   public MassExpiry(
       List<Coordinator> coordinators,

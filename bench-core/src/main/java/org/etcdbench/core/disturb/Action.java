@@ -74,10 +74,6 @@ public enum Action {
     return of != DefaultTarget.NONE;
   }
 
-  DefaultTarget of() {
-    return of;
-  }
-
   /** Returns the action with the longest label that prefixes a text like {@code kill-leader}. */
   static Optional<Action> byPrefix(String text) {
     return Arrays.stream(values())

@@ -79,16 +79,6 @@ public final class Attribution {
   }
 
   /**
-   * Checks a step; empty if the run has too little undisturbed load.
-   *
-   * @param window in which a delay must start
-   * @param untilNs when the next step started, or the load ended
-   */
-  public Optional<StepEffect> of(Span window, long untilNs) {
-    return of(window, untilNs, "");
-  }
-
-  /**
    * Checks a step that may slow down only one member.
    *
    * @param affected the member whose median latency is checked; empty for all members together

@@ -66,11 +66,6 @@ public record DisturbEvent(
         "revisions must be set for a lagging watch, and only for that");
   }
 
-  /** Creates an event that is neither a stall nor a lagging watch. */
-  public DisturbEvent(Action action, String who, String version, When when) {
-    this(action, who, version, when, null, null);
-  }
-
   /**
    * Parses an event such as {@code kill-leader@2m}, {@code add-member@30s}, {@code
    * promote@caught-up}, {@code restart-m2@+10s}, {@code stall-leader=5s} or {@code

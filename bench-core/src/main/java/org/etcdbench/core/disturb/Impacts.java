@@ -58,32 +58,6 @@ public record Impacts(Operation operation, RequestLog log, @Nullable String test
   private static final Duration MIN_DISTURBED = Duration.ofSeconds(10);
   private static final long SECOND_NS = Duration.ofSeconds(1).toNanos();
 
-  /** For a built-in operation. */
-  public Impacts(Operation operation, RequestLog log) {
-    this(operation, log, null);
-  }
-
-  /**
-   * Computes the impact of a step.
-   *
-   * @param calmFromNs the start of the undisturbed period before the step
-   * @param atNs when the step started
-   * @param untilNs when the next step started, or the load ended
-   */
-  public RequestImpact of(long calmFromNs, long atNs, long untilNs) {
-    return of(new Span(calmFromNs, atNs), calmFromNs, atNs, untilNs);
-  }
-
-  /**
-   * Computes the impact of a step that may follow others. Latency that was usual before the first
-   * step also counts as recovered.
-   *
-   * @param baseline the undisturbed period before the first step
-   */
-  public RequestImpact of(Span baseline, long calmFromNs, long atNs, long untilNs) {
-    return of(baseline, calmFromNs, atNs, untilNs, "");
-  }
-
   /**
    * Computes the impact of a step that may slow down only one member.
    *

@@ -38,16 +38,6 @@ public record Script(List<DisturbEvent> events) {
   }
 
   /**
-   * Validates the script with a dry run.
-   *
-   * @param members the initial cluster size; members are named m1, m2, …
-   * @throws IllegalArgumentException for the first invalid event
-   */
-  public void check(int members, boolean mayLoseQuorum) {
-    check(members, mayLoseQuorum, new JoinRules(Integer.MAX_VALUE, true));
-  }
-
-  /**
    * When a cluster accepts a new member, which depends on its etcd version and flags.
    *
    * @param maxLearners how many learners it may have at a time
@@ -76,11 +66,6 @@ public record Script(List<DisturbEvent> events) {
   /** Whether any event has one of these actions. */
   public boolean has(Action... actions) {
     return events.stream().map(DisturbEvent::action).anyMatch(List.of(actions)::contains);
-  }
-
-  /** How many members join. */
-  public int joining() {
-    return (int) events.stream().filter(event -> event.action() == Action.ADD).count();
   }
 
   /** Simulates the membership. "leader" and "follower" stand for an unknown member. */

@@ -59,9 +59,6 @@ public final class AccessFailures {
           + " 3.6.11 require the root role for this; set --user to a user with that role, or"
           + " upgrade etcd";
 
-  /** The reason given when a member denies a status request. */
-  public static final String STATUS_NOT_PERMITTED = "the user" + STATUS_NEEDS_ROOT;
-
   /** The reason for a refused login if the cluster has no authentication. */
   public static final String AUTH_DISABLED =
       "authentication is not enabled on the cluster; omit --user";
@@ -103,11 +100,6 @@ public final class AccessFailures {
   /** Whether the common name of a client certificate is not the name of an etcd user. */
   public static boolean unknownUser(Throwable failure) {
     return String.valueOf(GrpcFailures.status(failure).getDescription()).contains(NO_SUCH_USER);
-  }
-
-  /** Whether the call failed with {@code PERMISSION_DENIED}. */
-  public static boolean notPermitted(Throwable failure) {
-    return GrpcFailures.status(failure).getCode() == Status.Code.PERMISSION_DENIED;
   }
 
   private static Optional<String> ofConnection(Endpoint endpoint, Access access, Status status) {

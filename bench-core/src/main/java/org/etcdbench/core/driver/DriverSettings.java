@@ -31,21 +31,6 @@ public record DriverSettings(
     }
   }
 
-  /** Creates settings with Java's own TLS provider. */
-  public DriverSettings(Duration timeout, Access access, Tokens tokens, String probeKey) {
-    this(timeout, access, tokens, probeKey, TlsProvider.JDK);
-  }
-
-  /** Creates settings for a user who may write under the benchmark's prefix. */
-  public DriverSettings(Duration timeout, Access access, Tokens tokens) {
-    this(timeout, access, tokens, PROBE_KEY);
-  }
-
-  /** Creates settings without TLS or credentials. */
-  public DriverSettings(Duration timeout) {
-    this(timeout, Access.OPEN, Tokens.NONE, PROBE_KEY);
-  }
-
   /**
    * The deadline for a new connection and its first request. These include a TLS handshake and
    * loading classes, so a short request timeout must not limit them.

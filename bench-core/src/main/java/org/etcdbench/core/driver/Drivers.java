@@ -21,15 +21,6 @@ public final class Drivers {
   }
 
   /**
-   * Opens the scenario's driver with enough threads for its load.
-   *
-   * @param besideMembers whether the generator shares CPUs with the members
-   */
-  public static Driver open(Scenario scenario, DriverSettings settings, boolean besideMembers) {
-    return open(scenario, settings, besideMembers, OptionalLong.empty());
-  }
-
-  /**
    * Opens the driver of a scenario that may read existing keys.
    *
    * @param rangeBytes the measured size of its largest response with such keys; empty if unknown

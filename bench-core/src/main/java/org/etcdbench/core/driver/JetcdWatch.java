@@ -107,11 +107,6 @@ final class JetcdWatch implements WatchConnection {
   }
 
   @Override
-  public Endpoint endpoint() {
-    return endpoint;
-  }
-
-  @Override
   public CompletionStage<Void> ready() {
     return ready;
   }

@@ -104,11 +104,6 @@ final class LeanWatch implements WatchConnection {
   }
 
   @Override
-  public Endpoint endpoint() {
-    return endpoint;
-  }
-
-  @Override
   public CompletionStage<Void> ready() {
     return ready;
   }

@@ -5,9 +5,6 @@ import java.util.concurrent.CompletionStage;
 /** Watchers of the same keys that share a connection to one member. */
 public interface WatchConnection extends AutoCloseable {
 
-  /** The member that this connection is pinned to. */
-  Endpoint endpoint();
-
   /**
    * Completes when the member has confirmed all watchers, so that each receives every later write.
    * Otherwise fails with a user-facing message.

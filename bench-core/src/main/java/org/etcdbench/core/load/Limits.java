@@ -26,21 +26,6 @@ public record Limits(
   /** Extra time for a driver to report an expired deadline. */
   static final Duration GRACE = Duration.ofSeconds(2);
 
-  /** Creates limits for a single worker. */
-  public Limits(
-      Duration requestTimeout,
-      Duration iteration,
-      Supplier<Optional<String>> clusterStop,
-      LateWrites lateWrites) {
-    this(requestTimeout, iteration, clusterStop, lateWrites, UnaryOperator.identity());
-  }
-
-  /** Creates limits that ignore late writes, for read-only loads or disposable members. */
-  public Limits(
-      Duration requestTimeout, Duration iteration, Supplier<Optional<String>> clusterStop) {
-    this(requestTimeout, iteration, clusterStop, new LateWrites());
-  }
-
   /** Returns a copy that coordinates stop decisions with other workers. */
   public Limits agreedBy(UnaryOperator<Optional<StopReason>> all) {
     return new Limits(requestTimeout, iteration, clusterStop, lateWrites, all);

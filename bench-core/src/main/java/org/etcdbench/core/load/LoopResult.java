@@ -36,12 +36,7 @@ public record LoopResult(
    *     equal
    */
   public record Part(
-      IterationRecording recording, @Nullable GeneratorResult generator, @Nullable Long windowNs) {
-    /** Creates a part that has the load's window. */
-    public Part(IterationRecording recording, @Nullable GeneratorResult generator) {
-      this(recording, generator, null);
-    }
-  }
+      IterationRecording recording, @Nullable GeneratorResult generator, @Nullable Long windowNs) {}
 
   public LoopResult {
     parts = List.copyOf(parts);

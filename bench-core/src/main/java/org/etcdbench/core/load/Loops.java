@@ -56,11 +56,6 @@ public final class Loops {
   private @Nullable Consumer<String> phaseListener;
   private volatile @Nullable ReleasingLoop newest;
 
-  /** Creates the factory for repetition {@code run}, which seeds the Poisson arrivals. */
-  public Loops(Time time, Scenario scenario, Workload workload, int run) {
-    this(time, scenario, workload, run, LoadWatch.NONE);
-  }
-
   /** Creates a factory whose measured open loads report their requests to {@code watch}. */
   public Loops(Time time, Scenario scenario, Workload workload, int run, LoadWatch watch) {
     this.watch = watch;

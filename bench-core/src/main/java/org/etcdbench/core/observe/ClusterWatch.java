@@ -51,16 +51,6 @@ public final class ClusterWatch implements AutoCloseable {
     thread.setDaemon(true);
   }
 
-  /**
-   * Starts polling.
-   *
-   * @param stopAtBytes the database size at which to stop, by member name; unlisted members have no
-   *     limit
-   */
-  public static ClusterWatch start(Cluster cluster, Time time, Map<String, Long> stopAtBytes) {
-    return start(cluster, time, stopAtBytes, Set.of());
-  }
-
   /** Starts polling, ignoring the given kinds of trouble. */
   public static ClusterWatch start(
       Cluster cluster, Time time, Map<String, Long> stopAtBytes, Set<Trouble.Kind> ignored) {

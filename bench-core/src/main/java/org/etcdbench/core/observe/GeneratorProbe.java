@@ -68,17 +68,7 @@ public final class GeneratorProbe {
       long cpuNs,
       double busiestThreadPct,
       long compilationNs,
-      @Nullable Long driverCpuNs) {
-    /** Creates an interval without the driver's CPU time. */
-    public Stretch(long elapsedNs, long cpuNs, double busiestThreadPct, long compilationNs) {
-      this(elapsedNs, cpuNs, busiestThreadPct, compilationNs, null);
-    }
-
-    /** Creates an interval without compilation. */
-    public Stretch(long elapsedNs, long cpuNs, double busiestThreadPct) {
-      this(elapsedNs, cpuNs, busiestThreadPct, 0);
-    }
-  }
+      @Nullable Long driverCpuNs) {}
 
   /** Ends the current interval and starts the next. */
   public Stretch lap() {

@@ -98,18 +98,6 @@ public final class RunObserver implements AutoCloseable {
     thread.setDaemon(true);
   }
 
-  /**
-   * Starts observing.
-   *
-   * @param targets the metrics endpoints; may be empty
-   * @param tls used for {@code https} targets
-   * @param logs the log files of managed members, by name
-   */
-  public static RunObserver start(
-      List<MetricsTarget> targets, SSLContext tls, Map<String, Path> logs, Time time) {
-    return start(targets, tls, logs, Map.of(), time);
-  }
-
   /** Starts observing, including CPU throttling of the local processes, given by member name. */
   public static RunObserver start(
       List<MetricsTarget> targets,
@@ -162,17 +150,6 @@ public final class RunObserver implements AutoCloseable {
       logs = List.copyOf(logs);
       points = List.copyOf(points);
       throttled = List.copyOf(throttled);
-    }
-
-    /** Creates observations without CPU throttling. */
-    public Observed(
-        List<MemberMetrics> members,
-        List<MemberEvents> logs,
-        GeneratorPauses pauses,
-        @Nullable MachineUse machine,
-        boolean whole,
-        List<SeriesPoint> points) {
-      this(members, logs, pauses, machine, whole, points, List.of());
     }
   }
 

@@ -55,11 +55,6 @@ public final class ClusterChecks {
   private final Time time;
   private final PreflightSettings settings;
 
-  /** Creates checks for a cluster, given at least one member's client URL. */
-  public ClusterChecks(List<URI> urls, Access access, Time time) {
-    this(urls, access, time, PreflightSettings.DEFAULT);
-  }
-
   /** Creates checks with the metrics URLs, quota and allowances that a run would get. */
   public ClusterChecks(List<URI> urls, Access access, Time time, PreflightSettings settings) {
     this.settings = settings;

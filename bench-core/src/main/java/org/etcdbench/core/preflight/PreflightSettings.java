@@ -16,10 +16,6 @@ import org.etcdbench.core.observe.metrics.MetricsTarget;
  */
 public record PreflightSettings(
     MetricsUrls metricsUrls, OptionalLong quotaBytes, Set<Allowance> allowed) {
-  /** Metrics at the client URLs, no stated quota and no allowances. */
-  public static final PreflightSettings DEFAULT =
-      new PreflightSettings(defaults -> List.of(), OptionalLong.empty(), Set.of());
-
   public PreflightSettings {
     allowed = Set.copyOf(allowed);
   }

@@ -15,11 +15,6 @@ public record MemberNames(List<String> existing, int learners) {
     existing = List.copyOf(existing);
   }
 
-  /** Creates the names of a cluster without learners. */
-  public MemberNames(List<String> existing) {
-    this(existing, 0);
-  }
-
   /** Returns the names for managed members. */
   public static MemberNames ours() {
     return new MemberNames(List.of(), 0);

@@ -86,11 +86,6 @@ public final class WriteRoom {
     }
   }
 
-  /** Stops the load if the writes since the watch's last reading could fill a database. */
-  public void look() {
-    lookTogether(List.of(this));
-  }
-
   /** Like {@link #look}, for loads that share one watch and thus the remaining space. */
   public static void lookTogether(List<WriteRoom> loads) {
     Optional<Room> room = loads.isEmpty() ? Optional.empty() : loads.get(0).watch.room();

@@ -30,23 +30,6 @@ public record IntervalRecording(
     Map<String, MemberLatency> okByMember) {
   static final int TENTHS = 10;
 
-  /** Creates a recording without the latency of each member. */
-  public IntervalRecording(
-      long second,
-      Outcome outcome,
-      Latency response,
-      Latency service,
-      Latency startDelay,
-      @Nullable List<Long> okByTenth) {
-    this(second, outcome, response, service, startDelay, okByTenth, Map.of());
-  }
-
-  /** Creates a recording without counts per tenth of a second. */
-  public IntervalRecording(
-      long second, Outcome outcome, Latency response, Latency service, Latency startDelay) {
-    this(second, outcome, response, service, startDelay, null, Map.of());
-  }
-
   public IntervalRecording {
     Objects.requireNonNull(outcome, "outcome is null");
     okByTenth = okByTenth == null ? null : List.copyOf(okByTenth);

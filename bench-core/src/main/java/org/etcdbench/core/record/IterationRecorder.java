@@ -38,17 +38,6 @@ public final class IterationRecorder {
   /** Creates a recorder that accepts requests out of order, however late. */
   public IterationRecorder() {}
 
-  /**
-   * Creates a recorder.
-   *
-   * @deprecated The order of the requests no longer matters; use the constructor.
-   */
-  @Deprecated(since = "0.1.0")
-  @SuppressWarnings("InlineMeSuggester") // the annotation is not a dependency of the product
-  public static IterationRecorder inOrder() {
-    return new IterationRecorder();
-  }
-
   private ThreadRecorder newPart() {
     ThreadRecorder recorder = new ThreadRecorder();
     parts.add(recorder);

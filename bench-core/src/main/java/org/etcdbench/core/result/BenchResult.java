@@ -46,43 +46,6 @@ public record BenchResult(
     capacities = capacities == null || capacities.isEmpty() ? null : List.copyOf(capacities);
   }
 
-  /** Creates a result without a disturbance. */
-  public BenchResult(
-      int schemaVersion,
-      String id,
-      Status status,
-      Instant startedAt,
-      Instant endedAt,
-      ProfileSource profile,
-      Environment environment,
-      List<ScenarioResult> scenarios,
-      @Nullable List<CapacityResult> capacities) {
-    this(
-        schemaVersion,
-        id,
-        status,
-        startedAt,
-        endedAt,
-        profile,
-        environment,
-        scenarios,
-        capacities,
-        null);
-  }
-
-  /** Creates a result without a disturbance or capacity search. */
-  public BenchResult(
-      int schemaVersion,
-      String id,
-      Status status,
-      Instant startedAt,
-      Instant endedAt,
-      ProfileSource profile,
-      Environment environment,
-      List<ScenarioResult> scenarios) {
-    this(schemaVersion, id, status, startedAt, endedAt, profile, environment, scenarios, null);
-  }
-
   /** Whether the benchmark finished. An unfinished result keeps its measurements. */
   public enum Status {
     /** The benchmark is still running or was killed. */
@@ -134,66 +97,6 @@ public record BenchResult(
       resumedStops =
           resumedStops == null || resumedStops.isEmpty() ? null : List.copyOf(resumedStops);
       droppedRuns = droppedRuns == null || droppedRuns.isEmpty() ? null : List.copyOf(droppedRuns);
-    }
-
-    /** Creates a source without a partner. */
-    public ProfileSource(
-        String name,
-        String text,
-        List<String> overrides,
-        @Nullable List<Slo> slo,
-        @Nullable List<String> events,
-        @Nullable RunGoal goal,
-        @Nullable List<String> resumes,
-        @Nullable Invocation invocation,
-        @Nullable List<ResumedStop> resumedStops) {
-      this(name, text, overrides, slo, events, goal, resumes, invocation, resumedStops, null, null);
-    }
-
-    /** Creates a source that continues no stopped result. */
-    public ProfileSource(
-        String name,
-        String text,
-        List<String> overrides,
-        @Nullable List<Slo> slo,
-        @Nullable List<String> events,
-        @Nullable RunGoal goal,
-        @Nullable List<String> resumes,
-        @Nullable Invocation invocation) {
-      this(name, text, overrides, slo, events, goal, resumes, invocation, null);
-    }
-
-    /** Creates a source without a command line. */
-    public ProfileSource(
-        String name,
-        String text,
-        List<String> overrides,
-        @Nullable List<Slo> slo,
-        @Nullable List<String> events,
-        @Nullable RunGoal goal,
-        @Nullable List<String> resumes) {
-      this(name, text, overrides, slo, events, goal, resumes, null);
-    }
-
-    /** Creates a source for a fixed number of runs from one invocation. */
-    public ProfileSource(
-        String name,
-        String text,
-        List<String> overrides,
-        @Nullable List<Slo> slo,
-        @Nullable List<String> events) {
-      this(name, text, overrides, slo, events, null, null);
-    }
-
-    /** Creates a source without events. */
-    public ProfileSource(
-        String name, String text, List<String> overrides, @Nullable List<Slo> slo) {
-      this(name, text, overrides, slo, null);
-    }
-
-    /** Creates a source without objectives or events. */
-    public ProfileSource(String name, String text, List<String> overrides) {
-      this(name, text, overrides, null);
     }
 
     /** Returns the events to apply under load, in order; may be empty. */

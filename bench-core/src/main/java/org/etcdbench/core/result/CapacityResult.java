@@ -47,32 +47,6 @@ public record CapacityResult(
     trials = List.copyOf(trials);
   }
 
-  /** A result without a fitted estimate. */
-  public CapacityResult(
-      Scenario scenario,
-      int search,
-      List<Slo> targets,
-      @Nullable Double atLeastPerSec,
-      @Nullable Double holdsPerSec,
-      @Nullable Double failsPerSec,
-      boolean narrow,
-      End end,
-      String why,
-      List<CapacityTrial> trials) {
-    this(
-        scenario,
-        search,
-        targets,
-        atLeastPerSec,
-        holdsPerSec,
-        failsPerSec,
-        narrow,
-        end,
-        why,
-        trials,
-        null);
-  }
-
   /** Why a search ended. */
   public enum End {
     /** The search found the answer or reached its time limit. */

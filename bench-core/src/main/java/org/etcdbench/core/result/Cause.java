@@ -29,27 +29,6 @@ public record Cause(
     Map<Indicator, Double> indicators,
     @Nullable List<String> slowDisks,
     @Nullable List<String> watchedMembers) {
-  /** A cause without a lagging watcher. */
-  public Cause(
-      Kind kind,
-      List<Kind> also,
-      String text,
-      String timeSplit,
-      Map<Indicator, Double> indicators,
-      @Nullable List<String> slowDisks) {
-    this(kind, also, text, timeSplit, indicators, slowDisks, null);
-  }
-
-  /** A cause that names no disks. */
-  public Cause(
-      Kind kind,
-      List<Kind> also,
-      String text,
-      String timeSplit,
-      Map<Indicator, Double> indicators) {
-    this(kind, also, text, timeSplit, indicators, null);
-  }
-
   /** Above this share of throttled periods, disk and network timings are unreliable. */
   public static final double HELD_BACK_LIMIT_PCT = 5;
 

@@ -15,11 +15,6 @@ import org.jspecify.annotations.Nullable;
 public record ClusterKind(
     Site site, boolean tls, boolean auth, @Nullable Boolean clientCertificate) {
 
-  /** Creates a kind without a client certificate for existing members. */
-  public ClusterKind(Site site, boolean tls, boolean auth) {
-    this(site, tls, auth, null);
-  }
-
   /** Where members run. */
   public enum Site {
     /** Processes on the generator's machine. */

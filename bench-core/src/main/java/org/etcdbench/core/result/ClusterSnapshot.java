@@ -88,13 +88,4 @@ public record ClusterSnapshot(
         .mapToLong(Long::longValue)
         .max();
   }
-
-  /** The revision up to which history was compacted; empty if it never was or is not known. */
-  public OptionalLong compactRevision() {
-    return data().stream()
-        .flatMap(all -> all.members().stream())
-        .flatMap(member -> Optional.ofNullable(member.compactRevision()).stream())
-        .mapToLong(Long::longValue)
-        .max();
-  }
 }

@@ -22,17 +22,6 @@ public record DisturbResult(
     storage = storage == null ? null : List.copyOf(storage);
   }
 
-  /** Creates a result without a check for lost leases. */
-  public DisturbResult(
-      List<DisturbStep> steps, @Nullable WriteAudit audit, @Nullable List<StorageRun> storage) {
-    this(steps, audit, storage, null);
-  }
-
-  /** Creates a result without storage figures. */
-  public DisturbResult(List<DisturbStep> steps, @Nullable WriteAudit audit) {
-    this(steps, audit, null);
-  }
-
   /** Returns the check for lost acknowledged writes; empty if it could not run. */
   public Optional<WriteAudit> audited() {
     return Optional.ofNullable(audit);

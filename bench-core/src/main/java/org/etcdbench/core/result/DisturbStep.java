@@ -43,88 +43,6 @@ public record DisturbStep(
     seen = List.copyOf(seen);
   }
 
-  /** A step without the probe's reads. */
-  public DisturbStep(
-      String event,
-      String what,
-      @Nullable String failure,
-      double atSeconds,
-      double tookSeconds,
-      List<RequestImpact> impacts,
-      List<SeenChange> seen,
-      @Nullable String joined,
-      @Nullable Integer run,
-      @Nullable Database database,
-      @Nullable WatchLag watch) {
-    this(
-        event,
-        what,
-        failure,
-        atSeconds,
-        tookSeconds,
-        impacts,
-        seen,
-        joined,
-        run,
-        database,
-        watch,
-        null);
-  }
-
-  /** A step that is not a lagging watch. */
-  public DisturbStep(
-      String event,
-      String what,
-      @Nullable String failure,
-      double atSeconds,
-      double tookSeconds,
-      List<RequestImpact> impacts,
-      List<SeenChange> seen,
-      @Nullable String joined,
-      @Nullable Integer run,
-      @Nullable Database database) {
-    this(event, what, failure, atSeconds, tookSeconds, impacts, seen, joined, run, database, null);
-  }
-
-  /** A step on members that started empty. */
-  public DisturbStep(
-      String event,
-      String what,
-      @Nullable String failure,
-      double atSeconds,
-      double tookSeconds,
-      List<RequestImpact> impacts,
-      List<SeenChange> seen,
-      @Nullable String joined,
-      @Nullable Integer run) {
-    this(event, what, failure, atSeconds, tookSeconds, impacts, seen, joined, run, null);
-  }
-
-  /** Creates a step without a run number. */
-  public DisturbStep(
-      String event,
-      String what,
-      @Nullable String failure,
-      double atSeconds,
-      double tookSeconds,
-      List<RequestImpact> impacts,
-      List<SeenChange> seen,
-      @Nullable String joined) {
-    this(event, what, failure, atSeconds, tookSeconds, impacts, seen, joined, null);
-  }
-
-  /** A step that added no member. */
-  public DisturbStep(
-      String event,
-      String what,
-      @Nullable String failure,
-      double atSeconds,
-      double tookSeconds,
-      List<RequestImpact> impacts,
-      List<SeenChange> seen) {
-    this(event, what, failure, atSeconds, tookSeconds, impacts, seen, null);
-  }
-
   /** Returns the 1-based run number. */
   public int runNumber() {
     return run == null ? 1 : run;
@@ -216,11 +134,6 @@ public record DisturbStep(
 
     public SeenChange {
       Objects.requireNonNull(what, "what is null");
-    }
-
-    /** A change that is known only by its description. */
-    public SeenChange(double atSeconds, String what) {
-      this(atSeconds, what, null, null);
     }
 
     /** What happened to the member. */

@@ -54,75 +54,6 @@ public record GeneratorResult(
         okOutside == null || okOutside >= 0, "okOutside must be >= 0, got: %s", okOutside);
   }
 
-  /** Creates statistics without the successes around the window. */
-  public GeneratorResult(
-      long elapsedNs,
-      long cpuNs,
-      double busiestThreadPct,
-      long requests,
-      @Nullable InFlight inFlight,
-      @Nullable ScheduleResult schedule,
-      @Nullable CompletionRate completions,
-      @Nullable Long compilationNs,
-      @Nullable Long driverCpuNs) {
-    this(
-        elapsedNs,
-        cpuNs,
-        busiestThreadPct,
-        requests,
-        inFlight,
-        schedule,
-        completions,
-        compilationNs,
-        driverCpuNs,
-        null);
-  }
-
-  /** Creates statistics without the driver's CPU time. */
-  public GeneratorResult(
-      long elapsedNs,
-      long cpuNs,
-      double busiestThreadPct,
-      long requests,
-      @Nullable InFlight inFlight,
-      @Nullable ScheduleResult schedule,
-      @Nullable CompletionRate completions,
-      @Nullable Long compilationNs) {
-    this(
-        elapsedNs,
-        cpuNs,
-        busiestThreadPct,
-        requests,
-        inFlight,
-        schedule,
-        completions,
-        compilationNs,
-        null);
-  }
-
-  /** Creates statistics without a compilation time. */
-  public GeneratorResult(
-      long elapsedNs,
-      long cpuNs,
-      double busiestThreadPct,
-      long requests,
-      @Nullable InFlight inFlight,
-      @Nullable ScheduleResult schedule,
-      @Nullable CompletionRate completions) {
-    this(elapsedNs, cpuNs, busiestThreadPct, requests, inFlight, schedule, completions, null);
-  }
-
-  /** Creates statistics without a completion rate. */
-  public GeneratorResult(
-      long elapsedNs,
-      long cpuNs,
-      double busiestThreadPct,
-      long requests,
-      @Nullable InFlight inFlight,
-      @Nullable ScheduleResult schedule) {
-    this(elapsedNs, cpuNs, busiestThreadPct, requests, inFlight, schedule, null, null);
-  }
-
   /**
    * Returns the share of one request type, apportioning CPU time by request count.
    *
@@ -158,11 +89,6 @@ public record GeneratorResult(
   /** Returns CPU utilization in percent of one CPU. */
   public double cpuPct() {
     return elapsedNs == 0 ? Double.NaN : 100.0 * cpuNs / elapsedNs;
-  }
-
-  /** Returns the JIT compilers' CPU utilization in percent of one CPU; NaN if not recorded. */
-  public double compilationPct() {
-    return compilationNs == null || elapsedNs == 0 ? Double.NaN : 100.0 * compilationNs / elapsedNs;
   }
 
   /** Returns the number of requests in flight, if it was sampled. */

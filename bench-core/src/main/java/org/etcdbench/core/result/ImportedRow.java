@@ -40,18 +40,4 @@ public record ImportedRow(
           "figures.runs must be " + runs.size() + ", the number of runs, got: " + figures.runs());
     }
   }
-
-  /** Creates a row without the figures of its runs. */
-  public ImportedRow(
-      String source,
-      Set<ScenarioKey> unknown,
-      ImportedFigures figures,
-      @Nullable String etcdVersion) {
-    this(source, unknown, figures, etcdVersion, null);
-  }
-
-  /** Creates a row with an unknown etcd version. */
-  public ImportedRow(String source, Set<ScenarioKey> unknown, ImportedFigures figures) {
-    this(source, unknown, figures, null, null);
-  }
 }

@@ -53,43 +53,6 @@ public record IterationResult(
     okByMember = okByMember == null || okByMember.isEmpty() ? null : Map.copyOf(okByMember);
   }
 
-  /** Creates an iteration without the latency of each member. */
-  public IterationResult(
-      Kind kind,
-      int index,
-      Instant startedAt,
-      long windowNs,
-      List<OutcomeResult> outcomes,
-      Map<String, Long> errorTexts,
-      long trimmedNs,
-      @Nullable GeneratorResult generator,
-      @Nullable List<Double> sliceOkPerSec) {
-    this(
-        kind,
-        index,
-        startedAt,
-        windowNs,
-        outcomes,
-        errorTexts,
-        trimmedNs,
-        generator,
-        sliceOkPerSec,
-        null);
-  }
-
-  /** Creates an iteration whose window is not divided into slices. */
-  public IterationResult(
-      Kind kind,
-      int index,
-      Instant startedAt,
-      long windowNs,
-      List<OutcomeResult> outcomes,
-      Map<String, Long> errorTexts,
-      long trimmedNs,
-      @Nullable GeneratorResult generator) {
-    this(kind, index, startedAt, windowNs, outcomes, errorTexts, trimmedNs, generator, null, null);
-  }
-
   /** The purpose of an iteration. */
   public enum Kind {
     /** Excluded from the results. */

@@ -34,17 +34,6 @@ public record LeaseAudit(
     expired = List.copyOf(expired);
   }
 
-  /** Creates an audit without the stalls of leaders and the figures of listings. */
-  public LeaseAudit(
-      long ttlSeconds,
-      double longestStallSeconds,
-      long leases,
-      long acknowledged,
-      long failed,
-      List<Expiry> expired) {
-    this(ttlSeconds, longestStallSeconds, leases, acknowledged, failed, expired, null, null, null);
-  }
-
   /**
    * A lease that expired.
    *

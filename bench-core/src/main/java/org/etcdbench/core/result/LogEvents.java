@@ -90,11 +90,6 @@ public record LogEvents(Kind kind, long count, List<Sample> samples) {
     public int mostSamples() {
       return mostSamples;
     }
-
-    /** Returns a description without a final period. */
-    public String label() {
-      return label;
-    }
   }
 
   /**

@@ -25,9 +25,4 @@ public record MachineUse(
         busyPct,
         stolenPct);
   }
-
-  /** Creates a reading without simultaneous runs. */
-  public MachineUse(int cpus, double busyPct, double stolenPct) {
-    this(cpus, busyPct, stolenPct, null);
-  }
 }

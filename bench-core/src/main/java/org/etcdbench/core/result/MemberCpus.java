@@ -29,11 +29,6 @@ public record MemberCpus(@Nullable Double share, String how, @Nullable Method me
     }
   }
 
-  /** Creates an allocation without a recorded method. */
-  public MemberCpus(@Nullable Double share, String how) {
-    this(share, how, null);
-  }
-
   /** Which tests a share applies to. */
   public enum Method {
     /** Every test, with a quota, because the user asked for this number of CPUs. */

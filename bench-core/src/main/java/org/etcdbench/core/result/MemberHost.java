@@ -14,11 +14,6 @@ import org.jspecify.annotations.Nullable;
 public record MemberHost(
     String member, String host, @Nullable HostUse use, @Nullable Boolean lost) {
 
-  /** Describes a host that was not lost. */
-  public MemberHost(String member, String host, @Nullable HostUse use) {
-    this(member, host, use, null);
-  }
-
   public MemberHost {
     Objects.requireNonNull(member, "member is null");
     Objects.requireNonNull(host, "host is null");

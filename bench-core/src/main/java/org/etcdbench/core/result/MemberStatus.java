@@ -37,37 +37,6 @@ public record MemberStatus(
     errors = List.copyOf(errors);
   }
 
-  /** Creates a status with an unknown revision and quota. */
-  public MemberStatus(
-      String name,
-      String endpoint,
-      String id,
-      String version,
-      boolean leader,
-      boolean learner,
-      long raftTerm,
-      long raftIndex,
-      long raftAppliedIndex,
-      long dbSizeBytes,
-      long dbSizeInUseBytes,
-      List<String> errors) {
-    this(
-        name,
-        endpoint,
-        id,
-        version,
-        leader,
-        learner,
-        raftTerm,
-        raftIndex,
-        raftAppliedIndex,
-        dbSizeBytes,
-        dbSizeInUseBytes,
-        errors,
-        null,
-        null);
-  }
-
   /** Creates the status of a member that did not respond. */
   public static MemberStatus silent(String name, String endpoint, String reason) {
     return new MemberStatus(

@@ -37,66 +37,6 @@ public record Observations(
     @Nullable Latency probeReads,
     @Nullable Map<String, MemberLatency> probeReadsByMember) {
 
-  /** Creates observations without the probe's reads of each member. */
-  public Observations(
-      List<MemberMetrics> members,
-      List<MemberEvents> logs,
-      @Nullable GeneratorPauses pauses,
-      @Nullable MachineUse machine,
-      @Nullable ServerCount serverCount,
-      @Nullable List<String> membersHere,
-      @Nullable RoundTrips roundTrips,
-      @Nullable Long calls,
-      @Nullable Latency probeReads) {
-    this(
-        members,
-        logs,
-        pauses,
-        machine,
-        serverCount,
-        membersHere,
-        roundTrips,
-        calls,
-        probeReads,
-        null);
-  }
-
-  /** Creates observations without the probe's reads. */
-  public Observations(
-      List<MemberMetrics> members,
-      List<MemberEvents> logs,
-      @Nullable GeneratorPauses pauses,
-      @Nullable MachineUse machine,
-      @Nullable ServerCount serverCount,
-      @Nullable List<String> membersHere,
-      @Nullable RoundTrips roundTrips,
-      @Nullable Long calls) {
-    this(members, logs, pauses, machine, serverCount, membersHere, roundTrips, calls, null);
-  }
-
-  /** Creates observations of a built-in operation. */
-  public Observations(
-      List<MemberMetrics> members,
-      List<MemberEvents> logs,
-      @Nullable GeneratorPauses pauses,
-      @Nullable MachineUse machine,
-      @Nullable ServerCount serverCount,
-      @Nullable List<String> membersHere,
-      @Nullable RoundTrips roundTrips) {
-    this(members, logs, pauses, machine, serverCount, membersHere, roundTrips, null);
-  }
-
-  /** Creates observations without round trip times. */
-  public Observations(
-      List<MemberMetrics> members,
-      List<MemberEvents> logs,
-      @Nullable GeneratorPauses pauses,
-      @Nullable MachineUse machine,
-      @Nullable ServerCount serverCount,
-      @Nullable List<String> membersHere) {
-    this(members, logs, pauses, machine, serverCount, membersHere, null, null);
-  }
-
   public Observations {
     members = List.copyOf(members);
     logs = List.copyOf(logs);
@@ -105,16 +45,6 @@ public record Observations(
         probeReadsByMember == null || probeReadsByMember.isEmpty()
             ? null
             : Map.copyOf(probeReadsByMember);
-  }
-
-  /** Creates observations without member locations or round trip times. */
-  public Observations(
-      List<MemberMetrics> members,
-      List<MemberEvents> logs,
-      @Nullable GeneratorPauses pauses,
-      @Nullable MachineUse machine,
-      @Nullable ServerCount serverCount) {
-    this(members, logs, pauses, machine, serverCount, null);
   }
 
   /** The members that are known to run on the generator's machine. */
@@ -140,11 +70,6 @@ public record Observations(
   /** Returns the number of requests or calls that the members' metrics cover, if known. */
   public Optional<Long> sent() {
     return countedByServer().map(ServerCount::client).or(() -> Optional.ofNullable(calls));
-  }
-
-  /** Returns the named member's metrics, if they were read. */
-  public Optional<MemberMetrics> member(String name) {
-    return members.stream().filter(member -> member.member().equals(name)).findFirst();
   }
 
   /** The metrics of the member that led at every scrape; empty if there is none. */

@@ -39,42 +39,6 @@ public record ResultSummary(
     capacities = capacities == null || capacities.isEmpty() ? null : List.copyOf(capacities);
   }
 
-  /** Creates a summary without the runs of a comparison. */
-  public ResultSummary(
-      String id,
-      Status status,
-      Instant startedAt,
-      ProfileSource profile,
-      Environment environment,
-      List<ScenarioSummary> scenarios,
-      @Nullable List<CapacityResult> capacities,
-      @Nullable DisturbResult disturbance) {
-    this(id, status, startedAt, profile, environment, scenarios, capacities, disturbance, null);
-  }
-
-  /** Creates a summary without a disturbance. */
-  public ResultSummary(
-      String id,
-      Status status,
-      Instant startedAt,
-      ProfileSource profile,
-      Environment environment,
-      List<ScenarioSummary> scenarios,
-      @Nullable List<CapacityResult> capacities) {
-    this(id, status, startedAt, profile, environment, scenarios, capacities, null);
-  }
-
-  /** Creates a summary without a disturbance or capacity search. */
-  public ResultSummary(
-      String id,
-      Status status,
-      Instant startedAt,
-      ProfileSource profile,
-      Environment environment,
-      List<ScenarioSummary> scenarios) {
-    this(id, status, startedAt, profile, environment, scenarios, null);
-  }
-
   /** Summarizes a result, omitting imported rows. */
   public static ResultSummary of(BenchResult result) {
     List<ScenarioResult> rows =

@@ -31,11 +31,6 @@ public record RoundTrips(
     clientMsByMember = clientMsByMember == null ? null : Map.copyOf(clientMsByMember);
   }
 
-  /** Creates round trips without those between the load generator and the followers. */
-  public RoundTrips(String leader, Map<String, Double> toLeaderMs, double clientMs) {
-    this(leader, toLeaderMs, clientMs, null);
-  }
-
   /** The round trip that completes a quorum of these members; empty without followers. */
   public OptionalDouble quorumMs() {
     return toLeaderMs.values().stream()

@@ -49,27 +49,6 @@ public record ScenarioResult(
     }
   }
 
-  /** Creates a result without extra runs on one CPU. */
-  public ScenarioResult(
-      Scenario scenario,
-      List<RunResult> runs,
-      Verdict verdict,
-      @Nullable Cause cause,
-      @Nullable ImportedRow imported) {
-    this(scenario, runs, verdict, cause, imported, null);
-  }
-
-  /** Creates a measured result. */
-  public ScenarioResult(
-      Scenario scenario, List<RunResult> runs, Verdict verdict, @Nullable Cause cause) {
-    this(scenario, runs, verdict, cause, null);
-  }
-
-  /** Creates a measured result without a bottleneck analysis. */
-  public ScenarioResult(Scenario scenario, List<RunResult> runs, Verdict verdict) {
-    this(scenario, runs, verdict, null);
-  }
-
   /** Creates a result imported from another tool. */
   public static ScenarioResult of(Scenario scenario, ImportedRow imported, Verdict verdict) {
     return new ScenarioResult(scenario, List.of(), verdict, null, imported, null);

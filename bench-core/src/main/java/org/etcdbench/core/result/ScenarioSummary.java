@@ -37,19 +37,6 @@ public record ScenarioSummary(
     memberCosts = memberCosts != null && memberCosts.any() ? memberCosts : null;
   }
 
-  /** Creates a summary without members' costs. */
-  public ScenarioSummary(
-      Scenario scenario,
-      @Nullable Double okPerSec,
-      long requests,
-      long errors,
-      LatencySummary latency,
-      @Nullable LatencySummary service,
-      @Nullable LatencySummary startDelay,
-      Verdict verdict) {
-    this(scenario, okPerSec, requests, errors, latency, service, startDelay, verdict, null);
-  }
-
   /** Summarizes a measured scenario. */
   public static ScenarioSummary of(ScenarioResult row) {
     double perSec = row.okPerSec();
@@ -73,11 +60,6 @@ public record ScenarioSummary(
   /** Service time of the successful requests; empty in results of an earlier schema. */
   public Optional<LatencySummary> recordedService() {
     return Optional.ofNullable(service);
-  }
-
-  /** Start delay of the successful requests; empty where it was not recorded. */
-  public Optional<LatencySummary> recordedStartDelay() {
-    return Optional.ofNullable(startDelay);
   }
 
   /** The members' costs; empty if none is known. */

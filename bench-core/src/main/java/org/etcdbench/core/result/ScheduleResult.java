@@ -50,37 +50,6 @@ public record ScheduleResult(
     }
   }
 
-  /** Creates counts without a final backlog. */
-  public ScheduleResult(
-      long due,
-      long sent,
-      long endedLate,
-      long okLate,
-      long waited,
-      long mostBacklog,
-      @Nullable Long okBehind,
-      @Nullable Boolean fellBehind) {
-    this(due, sent, endedLate, okLate, waited, mostBacklog, okBehind, fellBehind, null);
-  }
-
-  /** Creates counts that do not state whether the load fell behind. */
-  public ScheduleResult(
-      long due,
-      long sent,
-      long endedLate,
-      long okLate,
-      long waited,
-      long mostBacklog,
-      @Nullable Long okBehind) {
-    this(due, sent, endedLate, okLate, waited, mostBacklog, okBehind, null);
-  }
-
-  /** Creates counts in which no late success adds to the throughput. */
-  public ScheduleResult(
-      long due, long sent, long endedLate, long okLate, long waited, long mostBacklog) {
-    this(due, sent, endedLate, okLate, waited, mostBacklog, null);
-  }
-
   /** Returns the successes that the throughput leaves out; in older results, all late ones. */
   public long okExcluded() {
     return okBehind == null ? okLate : okBehind;

@@ -36,18 +36,6 @@ public record WriteAudit(
     skipped = skipped == null ? null : List.copyOf(skipped);
   }
 
-  /** An audit that does not record which members it skipped. */
-  public WriteAudit(
-      long acknowledged,
-      long unknown,
-      long refused,
-      Map<String, Long> lost,
-      long ghosts,
-      List<String> examples,
-      List<String> asked) {
-    this(acknowledged, unknown, refused, lost, ghosts, examples, asked, null);
-  }
-
   /** Returns a copy that records which of the cluster's members were not checked. */
   public WriteAudit among(List<String> members) {
     List<String> others =

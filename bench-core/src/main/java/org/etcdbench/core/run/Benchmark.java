@@ -58,22 +58,6 @@ public final class Benchmark {
   private final @Nullable Integer repetition;
 
   /**
-   * Creates a benchmark.
-   *
-   * @param id the result's ID
-   * @param toolVersion the etcd-bench version to record in the result
-   */
-  public Benchmark(
-      Plan plan,
-      String id,
-      ClusterProvider clusters,
-      String toolVersion,
-      Time time,
-      RunListener listener) {
-    this(plan, new Session(id, clusters, toolVersion, time, listener), null);
-  }
-
-  /**
    * Creates a benchmark that can be limited to one repetition.
    *
    * @param repetition the repetition to run, starting at 1; null to run all

@@ -63,11 +63,6 @@ public record DisturbPlan(
     }
   }
 
-  /** Creates a plan that measures the impact of each event. */
-  public DisturbPlan(Plan plan, Script script, Map<String, Path> binaries) {
-    this(plan, script, binaries, false);
-  }
-
   /** Whether {@code run} takes this plan although it has events. */
   public static boolean sizesStorage(Plan plan) {
     return !plan.source().script().isEmpty()

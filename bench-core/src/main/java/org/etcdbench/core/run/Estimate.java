@@ -190,19 +190,6 @@ public final class Estimate {
     return CLUSTER.plus(ofRestore(scenario)).plus(ofLoad(scenario));
   }
 
-  /**
-   * Estimates the duration of one run, with its share of common overhead. Assumes that CPU quotas
-   * are available, so that cluster sizes can run simultaneously.
-   */
-  public static Duration ofRun(Plan plan, Scenario scenario) {
-    return ofEachRun(plan).apply(scenario);
-  }
-
-  /** Like {@link #ofRun(Plan, Scenario)}, on a machine where cluster sizes must take turns. */
-  public static Duration ofRunWithoutQuota(Plan plan, Scenario scenario) {
-    return ofEachRunWithoutQuota(plan).apply(scenario);
-  }
-
   /** Returns {@link #ofRun(Plan, Scenario)} as a function that takes constant time for a test. */
   public static Function<Scenario, Duration> ofEachRun(Plan plan) {
     return ofEachRun(plan, plan.cpuDemand().asked() == CpuShare.Rule.EQUAL);

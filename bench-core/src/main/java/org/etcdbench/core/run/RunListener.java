@@ -35,14 +35,6 @@ public interface RunListener {
    */
   default void codeWarmupProgress(Scenario test, Duration elapsed, double compilationPct) {}
 
-  /**
-   * Never called.
-   *
-   * @deprecated The warm-up no longer writes to existing clusters, so it is never cut short.
-   */
-  @Deprecated(since = "0.1.0")
-  default void generatorWarmupCut(String why) {}
-
   /** Reports prefill progress every few seconds, possibly from a simultaneous run's thread. */
   default void prefilling(long doneBytes, long totalBytes) {}
 

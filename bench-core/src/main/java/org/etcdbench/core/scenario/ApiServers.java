@@ -37,9 +37,4 @@ public record ApiServers(
   public ApiServers {
     Require.inRange("api-servers", count, 1, MAX_COUNT);
   }
-
-  /** Creates a fixed number of servers. */
-  public ApiServers(int count, @Nullable Integer nodes, @Nullable String housekeeping) {
-    this(count, nodes, housekeeping, null);
-  }
 }

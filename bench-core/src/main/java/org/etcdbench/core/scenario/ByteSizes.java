@@ -1,7 +1,6 @@
 package org.etcdbench.core.scenario;
 
 import java.util.stream.LongStream;
-import org.etcdbench.core.internal.Units;
 
 /** Formats and parses byte counts in B, KiB, MiB and GiB. */
 public final class ByteSizes {
@@ -11,11 +10,6 @@ public final class ByteSizes {
   private static final long GIB = MIB * STEP;
 
   private ByteSizes() {}
-
-  /** Formats a rounded size in the largest unit that fits. */
-  public static String format(long bytes) {
-    return Units.bytes(bytes);
-  }
 
   /** Formats a size without rounding, such as {@code 1536MiB}, for {@link #parse} to read. */
   public static String exact(long bytes) {

@@ -98,44 +98,6 @@ public record Data(
     }
   }
 
-  /** Creates settings for requests other than STM transactions. */
-  public Data(
-      int keySizeBytes,
-      int valueSizeBytes,
-      long keySpace,
-      KeyOrder keyOrder,
-      long seed,
-      @Nullable Integer leastValueBytes,
-      @Nullable ExistingKeys existing,
-      @Nullable Integer txnPuts) {
-    this(
-        keySizeBytes,
-        valueSizeBytes,
-        keySpace,
-        keyOrder,
-        seed,
-        leastValueBytes,
-        existing,
-        txnPuts,
-        null);
-  }
-
-  /** Creates settings for generated keys, of which each request writes at most one. */
-  public Data(
-      int keySizeBytes,
-      int valueSizeBytes,
-      long keySpace,
-      KeyOrder keyOrder,
-      long seed,
-      @Nullable Integer leastValueBytes) {
-    this(keySizeBytes, valueSizeBytes, keySpace, keyOrder, seed, leastValueBytes, null, null, null);
-  }
-
-  /** Creates settings with a fixed value size. */
-  public Data(int keySizeBytes, int valueSizeBytes, long keySpace, KeyOrder keyOrder, long seed) {
-    this(keySizeBytes, valueSizeBytes, keySpace, keyOrder, seed, null);
-  }
-
   /** The keys of an existing cluster that are read; empty for generated keys. */
   public Optional<ExistingKeys> existingKeys() {
     return Optional.ofNullable(existing);

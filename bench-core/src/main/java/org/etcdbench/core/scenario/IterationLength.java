@@ -27,11 +27,6 @@ public sealed interface IterationLength {
       Require.inRange("requests", count, 1, MOST);
     }
 
-    /** Measures requests only while all clients are busy. */
-    public Requests(long count) {
-      this(count, false);
-    }
-
     @Override
     public String toString() {
       return count + (exact ? " requests in total" : " requests");

@@ -1,7 +1,6 @@
 package org.etcdbench.core.scenario;
 
 import org.etcdbench.core.internal.Require;
-import org.etcdbench.core.scenario.internal.Identifiers;
 
 /**
  * Watchers that each watch one key. The load draws a list of keys from its key space, in its key
@@ -25,10 +24,5 @@ public record KeyWatches(int keys, int streams) {
             ? Math.max(1, (double) keys / keySpace)
             : 1 + (keys - 1.0) / keySpace;
     return entries * watchers / keys;
-  }
-
-  /** Describes the settings in the name of a test. */
-  public String label() {
-    return Identifiers.of(this);
   }
 }

@@ -21,14 +21,4 @@ public record MemberMachine(CpuShare cpus, PeerDelay peerDelay, Pairing pairing,
     Objects.requireNonNull(pairing, "pairing is null");
     Objects.requireNonNull(whatIf, "whatIf is null");
   }
-
-  /** Creates settings for identical members. */
-  public MemberMachine(CpuShare cpus, PeerDelay peerDelay, Pairing pairing) {
-    this(cpus, peerDelay, pairing, WhatIf.NONE);
-  }
-
-  /** Creates settings for identical members with the default pairing. */
-  public MemberMachine(CpuShare cpus, PeerDelay peerDelay) {
-    this(cpus, peerDelay, Pairing.SIMULTANEOUS);
-  }
 }

@@ -63,11 +63,6 @@ public record Mix(List<Call> calls, @Nullable String name, @Nullable Boolean inT
     }
   }
 
-  /** Creates a mix whose requests are not wrapped in transactions. */
-  public Mix(List<Call> calls, @Nullable String name) {
-    this(calls, name, null);
-  }
-
   /** The drivers do not read a transaction's results, so they could not report a missing key. */
   private static void checkFitsInTxn(Call call) {
     boolean listsExisting = call.operation() == Operation.LIST && call.data().existing() != null;
@@ -127,11 +122,6 @@ public record Mix(List<Call> calls, @Nullable String name, @Nullable Boolean inT
   /** Returns the name, or else the shares, such as {@code 70% range, 20% txn, 10% put}. */
   public String label() {
     return Identifiers.of(this);
-  }
-
-  /** All calls with their shares. */
-  public String shares() {
-    return Identifiers.shares(this);
   }
 
   /** Returns the first call of each distinct key set. */

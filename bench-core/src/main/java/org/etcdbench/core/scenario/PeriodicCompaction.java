@@ -2,7 +2,6 @@ package org.etcdbench.core.scenario;
 
 import java.time.Duration;
 import org.etcdbench.core.internal.Require;
-import org.etcdbench.core.scenario.internal.Identifiers;
 
 /**
  * Compactions of the history of all keys, which accompany a load.
@@ -28,10 +27,5 @@ public record PeriodicCompaction(Duration interval, long keptRevisions) {
               + Durations.format(interval));
     }
     Require.atLeast("compact-keep", keptRevisions, 0);
-  }
-
-  /** Describes the settings in the name of a test. */
-  public String label() {
-    return Identifiers.of(this);
   }
 }

@@ -60,13 +60,6 @@ public record Phase(
     }
   }
 
-  /** Creates an unnamed phase without multipliers. */
-  public Phase(Duration at, Duration length, double fromPerSec, double toPerSec) {
-    this(at, length, fromPerSec, toPerSec, null, null);
-    Rates.check(fromPerSec);
-    Rates.check(toPerSec);
-  }
-
   /** Returns a call's relative weight in this phase; 0 if the call is inactive. */
   public double weight(Call call) {
     if (call.onlyPhase().filter(only -> !only.equals(name)).isPresent()) {

@@ -3,7 +3,6 @@ package org.etcdbench.core.scenario;
 import java.util.Locale;
 import java.util.Objects;
 import org.etcdbench.core.internal.Require;
-import org.etcdbench.core.scenario.internal.Identifiers;
 
 /**
  * A transaction of software transactional memory, as etcd's Go client runs it ({@code
@@ -93,10 +92,5 @@ public record Stm(int keys, int writes, Isolation isolation, Locker locker) {
       case REPEATABLE_READS, SERIALIZABLE -> keys;
       case SERIALIZABLE_SNAPSHOT -> keys + writes;
     };
-  }
-
-  /** Describes the settings in the name of a test. */
-  public String label() {
-    return Identifiers.of(this);
   }
 }

@@ -39,22 +39,6 @@ public record Watching(
     }
   }
 
-  /** Creates settings for watchers of all keys. */
-  public Watching(
-      int watchers,
-      boolean prevKv,
-      @Nullable String rewatch,
-      @Nullable Watcher watcher,
-      @Nullable ApiServers apiServers) {
-    this(watchers, prevKv, rewatch, watcher, apiServers, null);
-  }
-
-  /** Creates settings without API servers. */
-  public Watching(
-      int watchers, boolean prevKv, @Nullable String rewatch, @Nullable Watcher watcher) {
-    this(watchers, prevKv, rewatch, watcher, null);
-  }
-
   /** Returns settings for watchers that stay connected and receive only new values. */
   public static Watching by(int watchers) {
     return new Watching(watchers, false, null, null, null, null);

@@ -23,11 +23,6 @@ public final class ClusterEdges {
   private final boolean clusterIsReused;
   private ClusterSnapshot before = ClusterSnapshot.NONE;
 
-  /** Creates the checks for a run on a dedicated cluster. */
-  public ClusterEdges(Cluster cluster, Time time) {
-    this(cluster, time, null, false);
-  }
-
   /**
    * Creates the checks for a run that may share its cluster.
    *

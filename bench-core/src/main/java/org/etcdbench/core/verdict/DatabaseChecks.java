@@ -59,11 +59,6 @@ public final class DatabaseChecks {
                     || member.histogram(PAUSES).filter(pauses -> pauses.count() > 0).isPresent());
   }
 
-  /** The known faults of these members' versions, for a run in which they compacted. */
-  public static List<Finding> compaction(ClusterSnapshot cluster) {
-    return compaction(cluster, false);
-  }
-
   /**
    * Like {@link #compaction(ClusterSnapshot)}.
    *

@@ -35,17 +35,6 @@ public final class EndpointChecks {
   }
 
   /**
-   * Reports members that serve gRPC and HTTP on one TLS port, although their version can separate
-   * them. Only over TLS does etcd pass gRPC calls through Go's HTTP server (server/embed/serve.go).
-   *
-   * @param servesHttp whether a client URL responds to HTTP requests
-   */
-  public static Optional<Finding> sharedTlsPort(
-      List<MemberStatus> members, Predicate<URI> servesHttp) {
-    return sharedTlsPort(members, servesHttp, false);
-  }
-
-  /**
    * Reports a shared TLS port, with advice that depends on how the members were started.
    *
    * @param onHosts whether they were started over SSH, where etcd-bench sets their addresses

@@ -18,14 +18,6 @@ public final class GeneratorInfluence {
   private GeneratorInfluence() {}
 
   /**
-   * Why the generator was at its own limit; empty if it was not. It then reads responses late too,
-   * so even service times are not the cluster's alone.
-   */
-  public static Optional<String> saturation(RunResult run) {
-    return GeneratorChecks.cpu(run.measured()).map(Finding::message);
-  }
-
-  /**
    * Like {@link #saturation(RunResult)}, with every check by which a run's latencies are the
    * generator's rather than the cluster's. That includes a driver whose own work dominates them.
    */
@@ -45,14 +37,6 @@ public final class GeneratorInfluence {
    */
   public static boolean distorts(Slo.Figure figure, ScenarioResult row, ScenarioResult test) {
     return GeneratorChecks.distorted(row, test).contains(figure);
-  }
-
-  /**
-   * Of the requests that failed or took longer than the limit, the share that would have done so
-   * without the generator's start delay. A wait for a free slot is the cluster's doing and counts.
-   */
-  public static double shareLateAnyway(RunResult run, Duration limit) {
-    return shareLateAnyway(run.measured(), limit, Duration.ZERO);
   }
 
   /**

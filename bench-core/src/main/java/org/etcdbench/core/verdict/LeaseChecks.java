@@ -30,11 +30,6 @@ public final class LeaseChecks {
                         granted.toSeconds())));
   }
 
-  /** Like {@link #of(Scenario, Duration, Duration)}, for leases that have the requested TTL. */
-  public static Finding of(Scenario scenario, Duration spread) {
-    return of(scenario, spread, scenario.leases().orElseThrow());
-  }
-
   /**
    * The finding for the time between the first and the last of the final renewals.
    *

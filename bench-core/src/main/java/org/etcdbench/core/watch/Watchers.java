@@ -57,14 +57,6 @@ public final class Watchers implements AutoCloseable {
   private List<WatchConnection> connections = List.of();
   private long missing;
 
-  /**
-   * Creates unconnected watchers for all keys of a load. They ignore other workers' writes, which
-   * were timed by different clocks.
-   */
-  public Watchers(Time time, Driver driver, Watching watching, Workload load) {
-    this(time, driver, watching, load, List.of(load.keys()));
-  }
-
   /** Creates watchers with a separate stream for each of the given key sets. */
   public Watchers(Time time, Driver driver, Watching watching, Workload load, List<Keys> written) {
     this.worker = load.share();
@@ -145,11 +137,6 @@ public final class Watchers implements AutoCloseable {
                             Objects.requireNonNullElse(failure.getCause(), failure).getMessage()));
                   }
                 });
-  }
-
-  /** The number of result rows for event latency. */
-  public int rows() {
-    return rows.length;
   }
 
   /** The watcher of each of these rows. */

@@ -83,11 +83,6 @@ class WatchedLoopTest {
     }
 
     @Override
-    public Endpoint endpoint() {
-      return MEMBER;
-    }
-
-    @Override
     public CompletionStage<Void> ready() {
       return CompletableFuture.completedFuture(null);
     }

@@ -58,7 +58,7 @@ class ObserveBenchmarkIT {
           new ObserveBenchmark(
                   plan,
                   Duration.ofSeconds(60),
-                  new Session("it", existing, "test", Time.SYSTEM, script),
+                  Plans.session("it", existing, "test", Time.SYSTEM, script),
                   script)
               .run();
 

@@ -41,7 +41,6 @@ class LoadTest {
         refusal("rate must be > 0 and <= 10000000, got: NaN", () -> new Rate.Constant(Double.NaN)),
         refusal(
             "rate must be > 0 and <= 10000000, got: 10000001", () -> new Rate.Constant(1e7 + 1)),
-        refusal("rate must be > 0 and <= 10000000, got: 0", () -> phase(0, 10, 0, 1)),
         refusal("rate must be > 0 and <= 10000000, got: -1", () -> phase(0, 10, 1, -1)),
         refusal("at must be >= 0, got: -5ms", () -> phase(-5, 10, 1, 1)),
         refusal("length must be >= 10ms, got: 9ms", () -> phase(0, 9, 1, 1)),

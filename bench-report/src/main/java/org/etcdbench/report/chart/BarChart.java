@@ -1,6 +1,5 @@
 package org.etcdbench.report.chart;
 
-import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -22,9 +21,6 @@ public record BarChart(String title, Unit unit, List<Group> groups, Scaling scal
   private static final double MAX_GROUP = 200;
   private static final double MAX_NAME = 110;
   private static final double GAP = 12;
-
-  /** If the groups' maxima differ by more than this factor, short bars become unreadable. */
-  private static final double FAR_APART = 8;
 
   /** Whether groups share a scale. */
   public enum Scaling {
@@ -51,11 +47,6 @@ public record BarChart(String title, Unit unit, List<Group> groups, Scaling scal
           .max()
           .orElse(Double.NaN);
     }
-
-    /** Whether the group has at least two values. */
-    private boolean compares() {
-      return bars.stream().filter(bar -> !Double.isNaN(bar.value())).count() > 1;
-    }
   }
 
   /**
@@ -74,27 +65,8 @@ public record BarChart(String title, Unit unit, List<Group> groups, Scaling scal
     }
   }
 
-  /** Creates a chart with one shared axis. */
-  public BarChart(String title, Unit unit, List<Group> groups) {
-    this(title, unit, groups, Scaling.TOGETHER);
-  }
-
   public BarChart {
     groups = List.copyOf(groups);
-  }
-
-  /**
-   * Uses one axis, unless some bars would be too short to compare. In that case, scales each group
-   * separately and notes this in the title.
-   */
-  public static BarChart fitting(String title, Unit unit, List<Group> groups) {
-    DoubleSummaryStatistics largest =
-        groups.stream().mapToDouble(Group::largest).filter(Double::isFinite).summaryStatistics();
-    boolean farApart = largest.getMax() > FAR_APART * largest.getMin();
-    long comparing = groups.stream().filter(Group::compares).count();
-    return farApart && comparing * 2 > groups.size()
-        ? new BarChart(title + ", each row scaled separately", unit, groups, Scaling.BY_GROUP)
-        : new BarChart(title, unit, groups, Scaling.TOGETHER);
   }
 
   @Override

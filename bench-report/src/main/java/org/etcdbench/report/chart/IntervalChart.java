@@ -39,11 +39,6 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
    */
   public record Row(
       String label, double ratio, @Nullable Interval interval, Call call, String verdict) {
-    /** Creates a row with the call's own word. */
-    public Row(String label, double ratio, @Nullable Interval interval, Call call) {
-      this(label, ratio, interval, call, call.word());
-    }
-
     public Row {
       boolean positive = ratio > 0 && Double.isFinite(ratio);
       if (!Double.isNaN(ratio) && !positive) {

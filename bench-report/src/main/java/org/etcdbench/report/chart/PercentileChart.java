@@ -58,11 +58,6 @@ public record PercentileChart(String title, List<Curve> curves, List<Target> tar
     }
   }
 
-  /** Creates a chart without targets. */
-  public PercentileChart(String title, List<Curve> curves) {
-    this(title, curves, List.of());
-  }
-
   public PercentileChart {
     curves = List.copyOf(curves);
     targets = List.copyOf(targets);

@@ -98,16 +98,6 @@ public record RateChart(
     marks = List.copyOf(marks);
   }
 
-  /** A chart without marked rates. */
-  public RateChart(
-      String title,
-      String figure,
-      List<Trial> trials,
-      List<Target> targets,
-      @Nullable Range capacity) {
-    this(title, figure, trials, targets, capacity, List.of());
-  }
-
   @Override
   public String description() {
     if (trials.isEmpty()) {

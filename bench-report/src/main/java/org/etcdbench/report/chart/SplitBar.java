@@ -27,11 +27,6 @@ public record SplitBar(String title, Unit unit, List<Row> rows, @Nullable Divide
    */
   public record Divider(int rowsAbove, String label) {}
 
-  /** Creates a chart without a divider. */
-  public SplitBar(String title, Unit unit, List<Row> rows) {
-    this(title, unit, rows, null);
-  }
-
   /** One stacked bar. */
   public record Row(String label, List<Part> parts) {
     public Row {

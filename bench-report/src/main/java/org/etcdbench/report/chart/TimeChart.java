@@ -64,11 +64,6 @@ public record TimeChart(
       reach = List.copyOf(reach);
     }
 
-    /** Creates a panel without targets. */
-    public Panel(String label, Unit unit, boolean logarithmic, List<Line> lines) {
-      this(label, unit, logarithmic, lines, List.of(), List.of());
-    }
-
     /** The distinct line labels. */
     List<String> labels() {
       return lines.stream().map(Line::label).distinct().toList();
@@ -148,11 +143,6 @@ public record TimeChart(
       ranges = List.copyOf(ranges);
     }
 
-    /** Creates a line of unaggregated points. */
-    public Line(String label, List<Point> points) {
-      this(label, Summary.MEAN, points, List.of());
-    }
-
     private DoubleStream values() {
       return DoubleStream.concat(
           points.stream().mapToDouble(Point::y),
@@ -205,17 +195,6 @@ public record TimeChart(
     if (!Double.isFinite(sec)) {
       throw new IllegalArgumentException(name + " must be finite, got: " + sec);
     }
-  }
-
-  /** Creates a chart with one point per second. */
-  public TimeChart(String title, List<Panel> panels, List<Section> sections, List<Event> events) {
-    this(title, panels, sections, events, 1, null);
-  }
-
-  /** Creates a chart whose axis shows elapsed time. */
-  public TimeChart(
-      String title, List<Panel> panels, List<Section> sections, List<Event> events, int pointSec) {
-    this(title, panels, sections, events, pointSec, null);
   }
 
   public TimeChart {

@@ -41,13 +41,7 @@ public record TrendChart(
    * @param spike whether the score is an outlier among its neighbors
    * @param interval95 empty if it is unknown
    */
-  public record Score(String date, double value, boolean spike, Optional<Interval> interval95) {
-
-    /** Creates a score without an interval. */
-    public Score(String date, double value, boolean spike) {
-      this(date, value, spike, Optional.empty());
-    }
-  }
+  public record Score(String date, double value, boolean spike, Optional<Interval> interval95) {}
 
   /**
    * The scores between two change points.
@@ -94,12 +88,6 @@ public record TrendChart(
       throw new IllegalArgumentException(
           "score index must be below %s, got: %s".formatted(scores.size(), last));
     }
-  }
-
-  /** Creates a chart of scores that have no reference. */
-  public TrendChart(
-      String title, Unit unit, List<Score> scores, List<Segment> segments, List<Change> changes) {
-    this(title, unit, scores, segments, changes, List.of());
   }
 
   @Override

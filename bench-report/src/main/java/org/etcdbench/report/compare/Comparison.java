@@ -72,11 +72,6 @@ public record Comparison(ComparedKey key, List<String> values, List<Group> group
       int source,
       Map<String, Double> startSpreads,
       boolean separateQuota) {
-    /** Creates a row whose variation between invocations is assumed. */
-    public Row(String value, ScenarioResult result, int source) {
-      this(value, result, source, Map.of(), false);
-    }
-
     public Row {
       Objects.requireNonNull(value, "value is null");
       Objects.requireNonNull(result, "result is null");

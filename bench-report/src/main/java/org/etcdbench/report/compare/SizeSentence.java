@@ -29,8 +29,4 @@ public record SizeSentence(String from, String to, String subject, String statem
   public String item() {
     return (subject.isEmpty() ? "" : subject + ": ") + statement + ".";
   }
-
-  public String text() {
-    return step() + ", " + item();
-  }
 }

@@ -57,11 +57,6 @@ public final class RatioText {
         : "";
   }
 
-  /** The ratio as an axis label, without trailing zeros. */
-  public String tick() {
-    return new BigDecimal(digits(ratio, decimals)).stripTrailingZeros().toPlainString() + "x";
-  }
-
   private static String digits(double value, int decimals) {
     BigDecimal number = BigDecimal.valueOf(value);
     if (value > 0 && value < SMALL) {

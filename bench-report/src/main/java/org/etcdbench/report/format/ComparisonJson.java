@@ -29,11 +29,6 @@ import org.etcdbench.report.text.JsonText;
 public final class ComparisonJson {
   private ComparisonJson() {}
 
-  public static void write(Comparison comparison, List<BenchResult> results, Appendable out)
-      throws IOException {
-    write(comparison, results, List.of(), out);
-  }
-
   /** Also writes the earlier predictions for the later result, if there are any. */
   public static void write(
       Comparison comparison,

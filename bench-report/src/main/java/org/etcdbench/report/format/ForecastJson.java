@@ -30,10 +30,6 @@ public final class ForecastJson {
 
   private ForecastJson() {}
 
-  public static void write(Forecast forecast, Appendable out) throws IOException {
-    write(forecast, List.of(), out);
-  }
-
   /** Also writes whether each prediction meets these targets. */
   public static void write(Forecast forecast, List<Slo> slos, Appendable out) throws IOException {
     ObjectNode root = tree(forecast, slos);

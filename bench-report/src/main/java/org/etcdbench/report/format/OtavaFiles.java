@@ -118,11 +118,6 @@ public final class OtavaFiles {
     }
   }
 
-  /** The number of results in the CSV file. */
-  public int results() {
-    return lines.size();
-  }
-
   /** The number of results omitted because a value is missing. */
   public int leftOut() {
     return leftOut;

@@ -58,11 +58,6 @@ public final class SavedPredictions {
     throw new IOException("expected a JSON array");
   }
 
-  /** The text with one more forecast. The oldest ones are dropped. */
-  public String with(Forecast newest) throws IOException {
-    return with(new SavedForecast(newest, List.of()));
-  }
-
   /** The text with one more forecast and its targets. The oldest ones are dropped. */
   public String with(SavedForecast newest) throws IOException {
     ArrayNode all =

@@ -31,10 +31,6 @@ public final class TrendJson {
 
   private TrendJson() {}
 
-  public static void write(Trend trend, Appendable out) throws IOException {
-    write(trend, List.of(), out);
-  }
-
   /** Writes a trend, with the names of the results that could not be used. */
   public static void write(Trend trend, List<String> skipped, Appendable out) throws IOException {
     out.append(JSON.writeValueAsString(document(trend, skipped))).append('\n');

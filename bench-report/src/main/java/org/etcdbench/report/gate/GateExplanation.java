@@ -17,11 +17,6 @@ public record GateExplanation(
     changes = List.copyOf(changes);
   }
 
-  /** Creates an explanation of unknown size. */
-  public GateExplanation(GatedRow row, Cause cause, List<Change> changes) {
-    this(row, cause, changes, null);
-  }
-
   /**
    * How much a latency rose, and how much of that the members' disk, apply and CPU times can
    * explain.

@@ -52,59 +52,6 @@ public record GateReport(
     outliers = List.copyOf(outliers);
   }
 
-  /** Creates a report whose baseline has no outliers. */
-  public GateReport(
-      String baseline,
-      String result,
-      String profile,
-      GateRules rules,
-      List<GatedFigure> figures,
-      List<GatedErrors> errors,
-      @Nullable String hint,
-      List<String> notGated,
-      List<String> baselines,
-      List<GateExplanation> explanations) {
-    this(
-        baseline,
-        result,
-        profile,
-        rules,
-        figures,
-        errors,
-        hint,
-        notGated,
-        baselines,
-        explanations,
-        List.of());
-  }
-
-  /** Creates a report without explanations. */
-  public GateReport(
-      String baseline,
-      String result,
-      String profile,
-      GateRules rules,
-      List<GatedFigure> figures,
-      List<GatedErrors> errors,
-      @Nullable String hint,
-      List<String> notGated,
-      List<String> baselines) {
-    this(baseline, result, profile, rules, figures, errors, hint, notGated, baselines, List.of());
-  }
-
-  /** Creates a report with a single baseline result. */
-  public GateReport(
-      String baseline,
-      String result,
-      String profile,
-      GateRules rules,
-      List<GatedFigure> figures,
-      List<GatedErrors> errors,
-      @Nullable String hint,
-      List<String> notGated) {
-    this(baseline, result, profile, rules, figures, errors, hint, notGated, List.of(baseline));
-  }
-
   /**
    * The overall verdict. It is a regression if any metric regressed or an error rate exceeds its
    * limit. Otherwise it is inconclusive if any check is inconclusive, a metric is withheld, or a

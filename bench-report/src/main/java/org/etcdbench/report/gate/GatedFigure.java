@@ -33,27 +33,6 @@ public record GatedFigure(
     Objects.requireNonNull(reason, "reason is null");
   }
 
-  /** Creates a figure without a usual range. */
-  public GatedFigure(
-      Candidate candidate,
-      double adjustedP,
-      GateVerdict verdict,
-      String reason,
-      @Nullable RunsAdvice advice,
-      @Nullable Double visibleChange) {
-    this(candidate, adjustedP, verdict, reason, advice, visibleChange, null);
-  }
-
-  /** Creates a figure whose minimum detectable change is unknown. */
-  public GatedFigure(
-      Candidate candidate,
-      double adjustedP,
-      GateVerdict verdict,
-      String reason,
-      @Nullable RunsAdvice advice) {
-    this(candidate, adjustedP, verdict, reason, advice, null);
-  }
-
   /** The smallest change detectable with 80% power; empty if unknown. */
   public Optional<Double> visible() {
     return Optional.ofNullable(visibleChange);

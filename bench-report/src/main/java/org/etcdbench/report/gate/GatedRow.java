@@ -40,26 +40,6 @@ public record GatedRow(
     withheld = List.copyOf(withheld);
   }
 
-  /** Creates the row of a whole test with a closed load. */
-  public GatedRow(
-      String label,
-      String lasting,
-      boolean throttled,
-      List<Metric> skipped,
-      List<Metric> withheld) {
-    this(label, lasting, throttled, skipped, withheld, false, false);
-  }
-
-  /** Creates a row without withheld metrics. */
-  public GatedRow(String label, String lasting, boolean throttled, List<Metric> skipped) {
-    this(label, lasting, throttled, skipped, List.of());
-  }
-
-  /** Creates a row that was not throttled and has every metric. */
-  public GatedRow(String label, String lasting) {
-    this(label, lasting, false, List.of());
-  }
-
   /**
    * Creates a row that is compared with these baselines.
    *

@@ -28,11 +28,6 @@ public record Tolerances(double usual, Map<String, Double> byMetric, boolean giv
     byMetric.values().forEach(Tolerances::check);
   }
 
-  /** Creates tolerances in which {@code usual} applies to every metric without an override. */
-  public Tolerances(double usual, Map<String, Double> byMetric) {
-    this(usual, byMetric, true);
-  }
-
   private static void check(double share) {
     if (!(share > 0 && share <= MAX)) {
       throw new IllegalArgumentException(
@@ -84,11 +79,5 @@ public record Tolerances(double usual, Map<String, Double> byMetric, boolean giv
 
   double of(Metric metric, double byDefault) {
     return byMetric.getOrDefault(metric.name(), given ? usual : byDefault);
-  }
-
-  /** The worst tolerated ratio to the baseline; below 1 if higher is better. */
-  public double ratioLimit(Metric metric) {
-    double factor = 1 + of(metric);
-    return metric.better() == Metric.Better.HIGHER ? 1 / factor : factor;
   }
 }

@@ -36,15 +36,4 @@ public record ImportedFile(
     readings = List.copyOf(readings);
     unknownWords = List.copyOf(unknownWords);
   }
-
-  /** Creates a file without tables. */
-  public ImportedFile(
-      String name,
-      String text,
-      ImportFormat format,
-      List<ScenarioResult> rows,
-      List<String> etcdVersions,
-      List<String> warnings) {
-    this(name, text, format, rows, etcdVersions, warnings, List.of(), List.of());
-  }
 }

@@ -64,16 +64,6 @@ public final class Importer {
   }
 
   /**
-   * Parses a file. Any error rejects the whole file.
-   *
-   * @param name the file name, for messages
-   * @throws ImportException with the location of the error
-   */
-  public ImportedFile read(String name, String content) throws ImportException {
-    return read(List.of(Map.entry(name, content))).get(0);
-  }
-
-  /**
    * Parses files for one result. Repeated outputs of a command become one row, which belongs to the
    * file with the first of them.
    *

@@ -56,12 +56,6 @@ public record Metric(
     }
   }
 
-  /** Creates a mean that is titled by its name, and that summaries lack. */
-  public Metric(
-      String name, Unit unit, Better better, long leastOk, ToDoubleFunction<Measured> value) {
-    this(name, unit, better, leastOk, value, name, Aggregation.MEAN, null);
-  }
-
   /** Units of metrics. */
   public enum Unit {
     /** Requests per second. */

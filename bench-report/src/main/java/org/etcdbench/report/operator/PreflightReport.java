@@ -40,11 +40,6 @@ public record PreflightReport(List<Check> checks) {
     listing().write(format, out);
   }
 
-  /** Writes the overall verdict and the checks that did not pass. */
-  public void writeSummary(Appendable out) throws IOException {
-    TerminalWriter.PLAIN.writeSummary(new PreflightView(checks).document(), out);
-  }
-
   private Listing<Check> listing() {
     Map<String, @Nullable Object> facts = new LinkedHashMap<>();
     facts.put("fit", fit());

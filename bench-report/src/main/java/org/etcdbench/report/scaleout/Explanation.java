@@ -50,11 +50,6 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
    *     sentences have no advice
    */
   public record Size(MeasuredWrites test, Optional<LatencySplit> split, boolean earlier) {
-    /** Creates a size of the latest result. */
-    public Size(MeasuredWrites test, Optional<LatencySplit> split) {
-      this(test, split, false);
-    }
-
     public int members() {
       return test.members();
     }

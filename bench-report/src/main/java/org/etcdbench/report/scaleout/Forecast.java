@@ -36,23 +36,6 @@ public record Forecast(
     remarks = List.copyOf(remarks);
   }
 
-  /** Creates a forecast from a measurement that was not stopped. */
-  public Forecast(
-      String resultId,
-      String etcdVersion,
-      int members,
-      List<Test> tests,
-      List<String> remarks,
-      String change) {
-    this(resultId, etcdVersion, members, tests, remarks, change, false);
-  }
-
-  /** Creates a forecast for other sizes only. */
-  public Forecast(
-      String resultId, String etcdVersion, int members, List<Test> tests, List<String> remarks) {
-    this(resultId, etcdVersion, members, tests, remarks, "");
-  }
-
   /** The measured p99 of a test; empty if it has too few requests, or the figure was withheld. */
   public static OptionalDouble p99Ms(ScenarioResult row) {
     double ns = Metrics.LATENCY_P99.ifSupported(Measured.of(row));
@@ -115,103 +98,6 @@ public record Forecast(
       List<ScenarioResult> sameCluster) {
     public Size {
       sameCluster = List.copyOf(sameCluster);
-    }
-
-    /** Creates a prediction for a cluster that the result did not measure. */
-    public Size(
-        int members,
-        Optional<Range> latencyMs,
-        Optional<Range> perSec,
-        Optional<String> withheld,
-        Optional<String> limit,
-        String newMembers,
-        Optional<Range> p99Ms,
-        Optional<ScenarioResult> measured,
-        Optional<Members> assumed,
-        Optional<Causes> causes,
-        Optional<Clients> clients) {
-      this(
-          members,
-          latencyMs,
-          perSec,
-          withheld,
-          limit,
-          newMembers,
-          p99Ms,
-          measured,
-          assumed,
-          causes,
-          clients,
-          List.of());
-    }
-
-    /** Creates a prediction for the leader's clients only. */
-    public Size(
-        int members,
-        Optional<Range> latencyMs,
-        Optional<Range> perSec,
-        Optional<String> withheld,
-        Optional<String> limit,
-        String newMembers,
-        Optional<Range> p99Ms,
-        Optional<ScenarioResult> measured,
-        Optional<Members> assumed,
-        Optional<Causes> causes) {
-      this(
-          members,
-          latencyMs,
-          perSec,
-          withheld,
-          limit,
-          newMembers,
-          p99Ms,
-          measured,
-          assumed,
-          causes,
-          Optional.empty());
-    }
-
-    /** Creates a prediction without causes. */
-    public Size(
-        int members,
-        Optional<Range> latencyMs,
-        Optional<Range> perSec,
-        Optional<String> withheld,
-        Optional<String> limit,
-        String newMembers,
-        Optional<Range> p99Ms,
-        Optional<ScenarioResult> measured,
-        Optional<Members> assumed) {
-      this(
-          members,
-          latencyMs,
-          perSec,
-          withheld,
-          limit,
-          newMembers,
-          p99Ms,
-          measured,
-          assumed,
-          Optional.empty());
-    }
-
-    /** Creates a prediction of the mean and the throughput only. */
-    public Size(
-        int members,
-        Optional<Range> latencyMs,
-        Optional<Range> perSec,
-        Optional<String> withheld,
-        Optional<String> limit) {
-      this(
-          members,
-          latencyMs,
-          perSec,
-          withheld,
-          limit,
-          "",
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty());
     }
   }
 

@@ -83,15 +83,6 @@ public final class Forecaster {
   }
 
   /**
-   * Predicts these sizes. A smaller cluster loses its slowest members.
-   *
-   * @throws IllegalArgumentException if the result or the sizes are unsuitable; says what to do
-   */
-  public static Forecast predict(BenchResult result, List<Integer> sizes, NewMembers joining) {
-    return predict(result, MembershipPlan.of(sizes, joining));
-  }
-
-  /**
    * Predicts the outcomes of a plan.
    *
    * @throws IllegalArgumentException if the result or the plan is unsuitable; says what to do
@@ -112,15 +103,6 @@ public final class Forecaster {
         .map(List::of)
         .map(alone -> forecaster.remarks(forecaster.tests(alone), alone))
         .toList();
-  }
-
-  /**
-   * The size that a prediction starts from.
-   *
-   * @throws IllegalArgumentException if a size is invalid
-   */
-  public static int currentSize(BenchResult result, List<Integer> sizes) {
-    return currentSize(result, MembershipPlan.of(sizes, NewMembers.EQUAL));
   }
 
   /** The largest measured size below those of a plan, or else the largest one. */

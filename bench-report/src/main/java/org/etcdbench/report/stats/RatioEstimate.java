@@ -34,9 +34,6 @@ public record RatioEstimate(
     double p,
     double superiority) {
 
-  /** With fewer scores per side, ranks give no 95% interval. */
-  public static final int LEAST_UNPAIRED = 4;
-
   /** With fewer pairs, ranks give no 95% interval. */
   public static final int LEAST_PAIRS = 6;
 

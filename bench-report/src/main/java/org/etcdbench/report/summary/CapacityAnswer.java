@@ -43,19 +43,10 @@ public record CapacityAnswer(
   /** Shorter trials miss events that occur only every few minutes, such as compactions. */
   static final double CONFIRMED_SECONDS = 180;
 
-  /** The minimum number of searches for an interval of their median. */
-  private static final int MIN_SEARCHES_FOR_INTERVAL = 5;
-
   public CapacityAnswer {
     Objects.requireNonNull(test, "test is null");
     Objects.requireNonNull(bottleneck, "bottleneck is null");
     searches = List.copyOf(searches);
-  }
-
-  /** Creates an answer for searches without CPU throttling. */
-  public CapacityAnswer(
-      String test, int members, List<CapacityResult> searches, String bottleneck) {
-    this(test, members, searches, bottleneck, false);
   }
 
   /** The reliability of a capacity answer. */
@@ -198,18 +189,6 @@ public record CapacityAnswer(
   /** The lowest failing rate of any search; empty if no rate failed. */
   public Optional<Double> fails() {
     return searches.stream().flatMap(search -> search.fails().stream()).min(Double::compare);
-  }
-
-  /**
-   * An interval for the median of the highest passing rates, with a confidence of at least 15/16;
-   * empty with fewer than five searches. The true median lies outside the range of n searches with
-   * probability 2 / 2ⁿ.
-   */
-  public Optional<List<Double>> interval() {
-    List<Double> all = sorted();
-    return all.size() < MIN_SEARCHES_FOR_INTERVAL
-        ? Optional.empty()
-        : Optional.of(List.of(all.get(0), all.get(all.size() - 1)));
   }
 
   /** The verdict for a requested rate, which must pass in every search; undecided without one. */

@@ -22,7 +22,6 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.internal.RequestKind;
 import org.etcdbench.core.scenario.Database;
 import org.etcdbench.core.scenario.OpenLoad;
-import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.common.internal.Groups;
@@ -213,11 +212,6 @@ public record DisturbAnswer(
         DisturbedEvent.of(disturbed.steps()),
         observed(result),
         Results.verdictHas(result, Finding.Code.LOAD_PAUSED));
-  }
-
-  /** The plural noun for an operation's requests, such as {@code writes}. */
-  public static String words(Operation operation) {
-    return operation.noun();
   }
 
   private static Standing standing(BenchResult result, DisturbResult disturbed) {

@@ -37,27 +37,6 @@ public record Headline(
     conditions = List.copyOf(conditions);
   }
 
-  /** Creates a headline without conditions. */
-  public Headline(
-      String heading,
-      List<Line> lines,
-      List<String> remarks,
-      List<HeadlineChange> changes,
-      String conclusion) {
-    this(heading, lines, remarks, changes, conclusion, List.of());
-  }
-
-  /** Creates a headline without a conclusion. */
-  public Headline(
-      String heading, List<Line> lines, List<String> remarks, List<HeadlineChange> changes) {
-    this(heading, lines, remarks, changes, "");
-  }
-
-  /** Creates a headline that has only its text. */
-  public Headline(String heading, List<Line> lines, List<String> remarks) {
-    this(heading, lines, remarks, List.of(), "");
-  }
-
   /**
    * One key figure of the headline.
    *
@@ -67,11 +46,6 @@ public record Headline(
    */
   public record Line(
       String operation, String value, String text, Change change, HeadlineChange.Basis basis) {
-    /** Creates a line for a measured change. */
-    public Line(String operation, String value, String text, Change change) {
-      this(operation, value, text, change, HeadlineChange.Basis.MEASURED);
-    }
-
     /** The operation, and the value if there is one: {@code Writes (5)}. */
     public String label() {
       return value.isEmpty() ? operation : operation + " (" + value + ")";

@@ -87,11 +87,6 @@ public final class KeyFigure {
     return spread == null ? OptionalDouble.empty() : OptionalDouble.of(spread.standardError());
   }
 
-  /** The degrees of freedom of {@link #logStandardError}; 0 with one run. */
-  public double degreesOfFreedom() {
-    return spread == null ? 0 : spread.degreesOfFreedom();
-  }
-
   /**
    * The part of the interval that more runs do not reduce, in percent: 0 for a measured figure, and
    * the model's error for one that is estimated from CPU time. It combines with the variation

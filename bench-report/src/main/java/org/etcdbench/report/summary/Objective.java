@@ -67,16 +67,6 @@ public record Objective(Slo slo, List<Outcome> outcomes, boolean loadReduced, bo
       skippedTests = List.copyOf(skippedTests);
     }
 
-    /** Creates an outcome that does not name its skipped tests. */
-    public Outcome(String value, Verdict verdict, double worst, String test, int skipped) {
-      this(value, verdict, worst, test, skipped, List.of());
-    }
-
-    /** Creates an outcome with no skipped tests. */
-    public Outcome(String value, Verdict verdict, double worst, String test) {
-      this(value, verdict, worst, test, 0, List.of());
-    }
-
     /** An outcome with no skipped tests. */
     static Outcome of(String value, Verdict verdict, double worst, String test) {
       return new Outcome(value, verdict, worst, test, 0, List.of());

@@ -12,11 +12,6 @@ public final class ResumeCommand {
 
   private ResumeCommand() {}
 
-  /** The command for a result in its original directory. */
-  public static String of(BenchResult result) {
-    return command(result).text();
-  }
-
   /** The command for a result in this directory. */
   public static ResultCommand of(BenchResult result, Path directory) {
     return command(result, directory.toString());
@@ -26,17 +21,6 @@ public final class ResumeCommand {
   public static ResultCommand locate(ResultCommand command, BenchResult result, Path directory) {
     boolean resumes = command.value(OPTION).equals(command(result).value(OPTION));
     return resumes ? resuming(directory.toString(), command) : command;
-  }
-
-  /**
-   * Rewrites the resume commands in a text to use the result's current directory.
-   *
-   * @deprecated Use {@link #of(BenchResult, Path)}.
-   */
-  @Deprecated(since = "0.1.0")
-  @SuppressWarnings("InlineMeSuggester") // callers should replace the approach, not inline it
-  public static String locate(String text, BenchResult result, Path directory) {
-    return text.replace(of(result), of(result, directory).text());
   }
 
   static ResultCommand command(BenchResult result) {

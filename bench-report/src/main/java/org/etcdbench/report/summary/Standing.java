@@ -22,11 +22,6 @@ public record Standing(
     Objects.requireNonNull(command, "command is null");
   }
 
-  /** Creates a standing whose command is printed as given. */
-  public Standing(Badge badge, String reason, String command) {
-    this(badge, reason, command, null);
-  }
-
   static Standing of(Badge badge, String reason) {
     return of(badge, reason, Optional.empty());
   }

@@ -54,76 +54,6 @@ public record Summary(
     Headline headline,
     List<String> explanation,
     List<String> warnings) {
-  /** Creates a summary without warnings. */
-  public Summary(
-      String title,
-      Standing standing,
-      String answer,
-      String certainty,
-      ComparedKey key,
-      List<String> values,
-      Metric latency,
-      List<TestRow> tests,
-      List<Objective> objectives,
-      String faultTolerance,
-      String bottleneck,
-      List<String> caveats,
-      int notes,
-      Headline headline,
-      List<String> explanation) {
-    this(
-        title,
-        standing,
-        answer,
-        certainty,
-        key,
-        values,
-        latency,
-        tests,
-        objectives,
-        faultTolerance,
-        bottleneck,
-        caveats,
-        notes,
-        headline,
-        explanation,
-        List.of());
-  }
-
-  /** Creates a summary without an explanation. */
-  public Summary(
-      String title,
-      Standing standing,
-      String answer,
-      String certainty,
-      ComparedKey key,
-      List<String> values,
-      Metric latency,
-      List<TestRow> tests,
-      List<Objective> objectives,
-      String faultTolerance,
-      String bottleneck,
-      List<String> caveats,
-      int notes,
-      Headline headline) {
-    this(
-        title,
-        standing,
-        answer,
-        certainty,
-        key,
-        values,
-        latency,
-        tests,
-        objectives,
-        faultTolerance,
-        bottleneck,
-        caveats,
-        notes,
-        headline,
-        List.of());
-  }
-
   public Summary {
     Objects.requireNonNull(title, "title is null");
     Objects.requireNonNull(standing, "standing is null");
@@ -140,38 +70,6 @@ public record Summary(
     explanation = List.copyOf(explanation);
     warnings = List.copyOf(warnings);
     Objects.requireNonNull(headline, "headline is null");
-  }
-
-  /** Creates a summary without a headline or an explanation. */
-  public Summary(
-      String title,
-      Standing standing,
-      String answer,
-      String certainty,
-      ComparedKey key,
-      List<String> values,
-      Metric latency,
-      List<TestRow> tests,
-      List<Objective> objectives,
-      String faultTolerance,
-      String bottleneck,
-      List<String> caveats,
-      int notes) {
-    this(
-        title,
-        standing,
-        answer,
-        certainty,
-        key,
-        values,
-        latency,
-        tests,
-        objectives,
-        faultTolerance,
-        bottleneck,
-        caveats,
-        notes,
-        Headline.NONE);
   }
 
   /** Summarizes a result by its default comparison key, with the targets of its profile. */
@@ -192,18 +90,6 @@ public record Summary(
   /** Summarizes a comparison of the given results, without targets. */
   public static Summary of(Comparison comparison, List<BenchResult> results) {
     return new Summarizer(results, comparison, List.of()).summary();
-  }
-
-  /**
-   * Summarizes a benchmark in progress. The status is always preliminary.
-   *
-   * @param done the number of completed runs per test
-   * @param all the number of planned runs per test
-   */
-  public static Summary soFar(BenchResult result, int done, int all) {
-    Summary now = of(result);
-    String reason = done + " of " + all + " runs per test so far.";
-    return now.with(Standing.of(Standing.Badge.PRELIMINARY, reason));
   }
 
   /** Returns a copy with another suggested command, which may be empty. */

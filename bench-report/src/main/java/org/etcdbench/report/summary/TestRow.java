@@ -49,35 +49,6 @@ public record TestRow(
     marks = Set.copyOf(marks);
   }
 
-  /** Creates a row without a CPU quota. */
-  public TestRow(
-      String name,
-      String operation,
-      String target,
-      String load,
-      String details,
-      boolean open,
-      boolean part,
-      String times,
-      List<Figures> figures,
-      Set<Mark> marks) {
-    this(name, operation, target, load, details, open, part, times, figures, marks, "");
-  }
-
-  /** Creates a row without marks or a CPU quota. */
-  public TestRow(
-      String name,
-      String operation,
-      String target,
-      String load,
-      String details,
-      boolean open,
-      boolean part,
-      String times,
-      List<Figures> figures) {
-    this(name, operation, target, load, details, open, part, times, figures, Set.of());
-  }
-
   /** The full name, such as {@code Writes to the leader, 100 clients}. */
   public String label() {
     return Texts.join(", ", name, load, details);

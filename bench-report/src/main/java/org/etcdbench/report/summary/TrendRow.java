@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.trend.TestBed;
-import org.etcdbench.report.trend.TrendChange;
 import org.etcdbench.report.trend.TrendSeries;
 
 /**
@@ -20,11 +19,6 @@ public record TrendRow(TestBed bed, String name, String members, List<TrendSerie
     series = List.copyOf(series);
   }
 
-  /** The throughput series; empty if it was not requested. */
-  public Optional<TrendSeries> throughput() {
-    return by(Metric.Unit.OPS_PER_SEC);
-  }
-
   /** The latency series of the highest requested quantile; empty if there is none. */
   public Optional<TrendSeries> latency() {
     return by(Metric.Unit.NS);
@@ -32,16 +26,6 @@ public record TrendRow(TestBed bed, String name, String members, List<TrendSerie
 
   private Optional<TrendSeries> by(Metric.Unit unit) {
     return series.stream().filter(one -> one.metric().unit() == unit).reduce((a, b) -> b);
-  }
-
-  /** The change that awaits confirmation, or else the latest confirmed change. */
-  public static Optional<TrendChange> change(TrendSeries series) {
-    return series.latestChange().filter(TrendChange::waits).or(series::latestConfirmed);
-  }
-
-  /** Whether any metric has a confirmed or possible change. */
-  public boolean changed() {
-    return series.stream().anyMatch(one -> change(one).isPresent());
   }
 
   /** The name, with the cluster size if sizes differ. */

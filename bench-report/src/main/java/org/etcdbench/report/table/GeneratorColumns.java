@@ -23,9 +23,6 @@ import org.etcdbench.report.metric.Metrics;
 
 /** Columns for the load generator's resource usage and its share of the response time. */
 public final class GeneratorColumns {
-  private static final String LITTLES_LAW =
-      "deviation of throughput \u00d7 mean latency from the client count";
-
   /** The components of response time: service time and send delay. */
   public static final List<RowColumn> TIMES =
       List.of(
@@ -96,14 +93,6 @@ public final class GeneratorColumns {
               "requests counted by the members, as a share of those sent"));
 
   private GeneratorColumns() {}
-
-  public static List<RowColumn> all() {
-    RowColumn littlesLaw =
-        of("Little's law", "%", 1, PAGE, row -> row.result().littlesLawPct(), LITTLES_LAW);
-    return Stream.of(List.of(littlesLaw), TIMES, List.of(WAITED), COST)
-        .flatMap(List::stream)
-        .toList();
-  }
 
   private static RowColumn of(
       String name,

@@ -25,11 +25,6 @@ public record Pair(Row base, Row other, List<Difference> differences, List<Diffe
         costs.stream().filter(one -> base.has(one.metric()) || other.has(one.metric())).toList();
   }
 
-  /** Creates a pair without members' costs. */
-  public Pair(Row base, Row other, List<Difference> differences) {
-    this(base, other, differences, List.of());
-  }
-
   /** Compares each row with one baseline, adjusting for multiple comparisons. */
   public static List<Pair> against(Row base, List<Row> others) {
     List<List<Difference>> judged =
@@ -51,11 +46,6 @@ public record Pair(Row base, Row other, List<Difference> differences, List<Diffe
   /** The differences in throughput and in mean, p50 and p99 latency. */
   public List<Difference> printed() {
     return differences.stream().filter(one -> PRINTED.contains(one.metric())).toList();
-  }
-
-  /** The label, such as {@code 7 vs 3}. */
-  public String name() {
-    return other.value() + " vs " + base.value();
   }
 
   public boolean valid() {

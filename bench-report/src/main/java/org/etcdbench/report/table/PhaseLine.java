@@ -11,7 +11,6 @@ import org.etcdbench.core.result.ScheduleResult;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.report.metric.Measured;
-import org.etcdbench.report.metric.Metric;
 
 /**
  * The measurements of one load phase, combined across runs.
@@ -41,16 +40,6 @@ public record PhaseLine(String label, Measured measured) {
         + rates
         + "/s for "
         + Durations.format(phase.length());
-  }
-
-  /** The value of a metric; NaN if there are too few requests. */
-  public double value(Metric metric) {
-    return metric.ifSupported(measured);
-  }
-
-  /** The value of a time metric, in milliseconds. */
-  public double ms(Metric metric) {
-    return value(metric) / Units.NS_PER_MS;
   }
 
   /** The peak number of overdue requests not yet sent; empty if nothing was measured. */

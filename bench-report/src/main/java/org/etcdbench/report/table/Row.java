@@ -65,11 +65,6 @@ public record Row(String value, ScenarioResult result, Measured measured) {
     return value(metric) / Units.NS_PER_MS;
   }
 
-  /** Successes per second. */
-  public double qps() {
-    return value(Metrics.QPS);
-  }
-
   /** The 95% margin of error of the throughput, in percent; NaN with fewer than 2 runs. */
   public double qpsErrorPct() {
     return Metrics.QPS.errorPct95(result);

@@ -40,9 +40,4 @@ public record RowColumn(
   public boolean inTexts() {
     return place != Place.PAGE;
   }
-
-  /** The legend entry, with the column's name, meaning and unit. */
-  public String legend() {
-    return name + ": " + meaning + (unit.isEmpty() ? "" : ", in " + unit);
-  }
 }

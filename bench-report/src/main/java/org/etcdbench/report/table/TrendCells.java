@@ -3,11 +3,8 @@ package org.etcdbench.report.table;
 import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.internal.Units;
-import org.etcdbench.report.common.internal.ChangeFormat;
 import org.etcdbench.report.summary.TrendAnswer;
 import org.etcdbench.report.summary.TrendRow;
-import org.etcdbench.report.trend.TrendChange;
-import org.etcdbench.report.trend.TrendPoint;
 
 /** The headings and cells of a trend's summary table. */
 public final class TrendCells {
@@ -26,31 +23,10 @@ public final class TrendCells {
         .map(series -> TrendAnswer.name(series.metric()));
   }
 
-  /** The latest throughput level; empty if the row has none. */
-  public static String throughput(TrendRow row) {
-    return row.throughput()
-        .filter(series -> !series.paired())
-        .map(series -> Units.number(series.latestLevel()))
-        .orElse("");
-  }
-
   /** The latest latency level in milliseconds. */
   public static Optional<Double> latencyMs(TrendRow row) {
     return row.latency()
         .filter(series -> !series.paired())
         .map(series -> series.latestLevel() / Units.NS_PER_MS);
-  }
-
-  /** The size of a change, followed by {@code ?} while it awaits confirmation. */
-  public static String change(TrendChange change) {
-    return ChangeFormat.marked(Units.change(change.after() / change.before()), !change.waits());
-  }
-
-  /** The values for the sparkline: throughput if the row has it, otherwise latency. */
-  public static double[] history(TrendRow row) {
-    return row.throughput().or(row::latency).stream()
-        .flatMap(series -> series.points().stream())
-        .mapToDouble(TrendPoint::score)
-        .toArray();
   }
 }

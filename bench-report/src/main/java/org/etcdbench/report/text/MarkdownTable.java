@@ -25,16 +25,6 @@ public final class MarkdownTable {
       Objects.requireNonNull(header, "header is null");
       Objects.requireNonNull(align, "align is null");
     }
-
-    /** A left-aligned column. */
-    public static Column text(String header) {
-      return new Column(header, Align.LEFT);
-    }
-
-    /** A right-aligned column. */
-    public static Column figures(String header) {
-      return new Column(header, Align.RIGHT);
-    }
   }
 
   /** The alignment of a column. */
@@ -63,10 +53,6 @@ public final class MarkdownTable {
   }
 
   private record Row(Style style, List<String> cells) {}
-
-  public void add(List<String> cells) {
-    add(Style.PLAIN, cells);
-  }
 
   public void add(Style style, List<String> cells) {
     if (cells.size() != columns.size()) {

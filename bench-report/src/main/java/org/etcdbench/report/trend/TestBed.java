@@ -26,11 +26,6 @@ public record TestBed(String profile, Map<EnvironmentKey, String> where, Optiona
     where = Map.copyOf(where);
   }
 
-  /** Creates the test bed of results that were measured alone. */
-  public TestBed(String profile, Map<EnvironmentKey, String> where) {
-    this(profile, where, OptionalInt.empty());
-  }
-
   /** The test bed of a build that was measured together with a reference. */
   static TestBed of(Pairs.Pair pair) {
     TestBed alone = of(pair.build());

@@ -3,8 +3,6 @@ package org.etcdbench.report.trend;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.ResultSummary;
@@ -72,16 +70,7 @@ public record Trend(List<ResultSummary> results, TrendSettings settings, List<Tr
     return improvements().stream().filter(s -> s.worseThanItsBest(limits)).toList();
   }
 
-  /** The number of series whose rows are still being measured. */
-  public int measured() {
-    return (int) current().count();
-  }
-
   private Stream<TrendSeries> current() {
     return series.stream().filter(TrendSeries::current);
-  }
-
-  public Set<TestBed> beds() {
-    return series.stream().map(TrendSeries::bed).collect(Collectors.toSet());
   }
 }

@@ -26,11 +26,6 @@ public record TrendPoint(
     }
   }
 
-  /** Creates the point of a result that was measured alone, from an unknown commit. */
-  public TrendPoint(String resultId, Instant startedAt, double value) {
-    this(resultId, startedAt, value, Optional.empty(), Optional.empty());
-  }
-
   /** The figure in which changes are sought: the ratio of a pair, or else the value. */
   public double score() {
     return pair.isPresent() ? pair.get().ratio() : value;

@@ -48,11 +48,6 @@ public record TrendSettings(
     return metric.cost().isPresent() && metrics.equals(TrendMetric.defaults());
   }
 
-  /** The number of points that are analyzed together. */
-  public int windowLength() {
-    return Limits.WINDOW_LENGTH;
-  }
-
   Limits limits() {
     return new Limits(Limits.WINDOW_LENGTH, pValue, minChangePct / PERCENT);
   }

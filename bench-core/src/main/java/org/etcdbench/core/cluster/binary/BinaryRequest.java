@@ -21,11 +21,6 @@ public record BinaryRequest(@Nullable Path explicitPath, String version) {
     VersionPrefix.parse(version);
   }
 
-  /** Prefers the default version but accepts any, from any source. */
-  public static BinaryRequest any() {
-    return new BinaryRequest(null, "");
-  }
-
   VersionPrefix wanted() {
     return VersionPrefix.parse(version);
   }

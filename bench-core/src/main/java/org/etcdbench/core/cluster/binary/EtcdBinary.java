@@ -34,11 +34,6 @@ public record EtcdBinary(Path path, String version, String origin, @Nullable Str
     }
   }
 
-  /** Creates a binary without a fallback notice. */
-  public EtcdBinary(Path path, String version, String origin) {
-    this(path, version, origin, null);
-  }
-
   /** The file's SHA-256 checksum; empty if it is executable without being readable. */
   public Optional<String> sha256() {
     try {

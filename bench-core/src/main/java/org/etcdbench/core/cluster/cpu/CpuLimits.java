@@ -44,17 +44,6 @@ public interface CpuLimits extends AutoCloseable {
   void close();
 
   /**
-   * Selects the first limiting mechanism that works on this machine.
-   *
-   * @param asked the share requested in the profile
-   * @param largest the size of the largest cluster
-   * @throws IllegalArgumentException if the requested CPU count is unavailable or unenforceable
-   */
-  static CpuLimits prepare(CpuShare asked, int largest, Time time) throws InterruptedException {
-    return prepare(CpuDemand.of(asked, largest), time);
-  }
-
-  /**
    * Runs all members on the same CPU; empty if this machine cannot pin processes. While members
    * have dedicated cores, it is one of those, so their clusters must not run at the same time.
    */

@@ -122,18 +122,6 @@ public final class ExistingClusters implements ClusterProvider {
   }
 
   /**
-   * How many members the cluster has.
-   *
-   * @throws ClusterException if it cannot be reached, or is not fit to be measured
-   */
-  public int size() throws ClusterException {
-    try (GrpcControlPlane unnamed = connect(unnamed())) {
-      requireAnswers(unnamed);
-      return unnamed.members().size();
-    }
-  }
-
-  /**
    * The member list, which includes members without an endpoint.
    *
    * @throws ClusterException if no member returns it

@@ -46,29 +46,6 @@ public record ExistingSettings(
     Require.atLeast("growth", growthBytes, 0);
   }
 
-  /** For a run that may write. */
-  public ExistingSettings(
-      List<URI> urls,
-      String runId,
-      boolean keepData,
-      Set<Allowance> allowed,
-      long hashUpToBytes,
-      long growthBytes,
-      VersionPrefix version) {
-    this(urls, runId, keepData, allowed, hashUpToBytes, growthBytes, version, null);
-  }
-
-  /** Accepts any etcd version. */
-  public ExistingSettings(
-      List<URI> urls,
-      String runId,
-      boolean keepData,
-      Set<Allowance> allowed,
-      long hashUpToBytes,
-      long growthBytes) {
-    this(urls, runId, keepData, allowed, hashUpToBytes, growthBytes, VersionPrefix.ANY);
-  }
-
   /** Returns default settings: no extra actions allowed, no hashes, and unknown database growth. */
   public static ExistingSettings of(List<URI> urls, String runId) {
     return new ExistingSettings(urls, runId, false, Set.of(), 0, 0, VersionPrefix.ANY, null);

@@ -38,11 +38,6 @@ public final class DatabaseCache implements DatabaseImages {
   private final Consumer<String> warnings;
   private @Nullable WorkDirectory own;
 
-  /** A cache in a directory that is created when it is first needed. */
-  public DatabaseCache(Path root, long limitBytes, DatabaseBuilder builder) {
-    this(root, limitBytes, builder, log::warn);
-  }
-
   /** Creates a cache that warns about damaged files. */
   public DatabaseCache(
       Path root, long limitBytes, DatabaseBuilder builder, Consumer<String> warnings) {

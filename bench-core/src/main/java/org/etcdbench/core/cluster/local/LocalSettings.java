@@ -49,35 +49,6 @@ public record LocalSettings(
     env = Map.copyOf(env);
   }
 
-  /** Creates settings without extra environment variables. */
-  public LocalSettings(
-      Path etcd,
-      String origin,
-      List<String> args,
-      Path workRoot,
-      Path failedLogs,
-      @Nullable LocalSecurity security,
-      MemberMachine machine) {
-    this(etcd, origin, args, workRoot, failedLogs, security, machine, Map.of());
-  }
-
-  /** Creates settings without resource limits or simulated delays. */
-  public LocalSettings(
-      Path etcd,
-      String origin,
-      List<String> args,
-      Path workRoot,
-      Path failedLogs,
-      @Nullable LocalSecurity security) {
-    this(etcd, origin, args, workRoot, failedLogs, security, MemberMachine.SHARED);
-  }
-
-  /** Creates settings without TLS or authentication. */
-  public LocalSettings(
-      Path etcd, String origin, List<String> args, Path workRoot, Path failedLogs) {
-    this(etcd, origin, args, workRoot, failedLogs, null);
-  }
-
   /** Returns the security settings; empty without TLS or authentication. */
   public Optional<LocalSecurity> secured() {
     return Optional.ofNullable(security);

@@ -24,11 +24,6 @@ public record Readiness(List<Endpoint> endpoints, LocalAccess access, Time time,
     endpoints = List.copyOf(endpoints);
   }
 
-  /** Waits for members with empty databases. */
-  public Readiness(List<Endpoint> endpoints, LocalAccess access, Time time) {
-    this(endpoints, access, time, Duration.ZERO);
-  }
-
   /** Checks that the members stay alive during the wait. */
   public interface Watch {
 

@@ -25,15 +25,6 @@ public final class StandingClusters {
   private final Time time;
   private final Remover remover;
 
-  /**
-   * Manages local clusters.
-   *
-   * @param directory holds the state files; need not exist
-   */
-  public StandingClusters(Path directory, Time time) {
-    this(directory, time, cluster -> {});
-  }
-
   /** Manages clusters that may have remote members. */
   public StandingClusters(Path directory, Time time, Remover remover) {
     this.directory = directory;

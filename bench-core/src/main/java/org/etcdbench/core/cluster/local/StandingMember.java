@@ -14,11 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param host null for a local member
  */
 public record StandingMember(String name, URI url, long pid, @Nullable String host) {
-  /** A member on this machine. */
-  public StandingMember(String name, URI url, long pid) {
-    this(name, url, pid, null);
-  }
-
   public StandingMember {
     Objects.requireNonNull(name, "name is null");
     Objects.requireNonNull(url, "url is null");

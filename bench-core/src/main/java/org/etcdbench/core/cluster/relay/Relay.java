@@ -98,12 +98,7 @@ public final class Relay implements AutoCloseable {
    * @param distance extra delay for the member's responses. Raft messages travel on connections
    *     that the receiver opens, so this adds once to the round trip to each peer.
    */
-  public record Way(int port, int memberPort, Duration distance) {
-    /** Creates a route without extra delay. */
-    public Way(int port, int memberPort) {
-      this(port, memberPort, Duration.ZERO);
-    }
-  }
+  public record Way(int port, int memberPort, Duration distance) {}
 
   /** Decides which connections are allowed, to simulate network partitions. */
   public interface Gate {

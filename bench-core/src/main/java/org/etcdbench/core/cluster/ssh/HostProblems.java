@@ -13,10 +13,6 @@ final class HostProblems {
     problems.add(String.valueOf(problem.getMessage()));
   }
 
-  synchronized boolean isEmpty() {
-    return problems.isEmpty();
-  }
-
   /** Throws an exception listing all problems, if there are any. */
   synchronized void requireNone() throws ClusterException {
     if (!problems.isEmpty()) {

@@ -31,15 +31,4 @@ public record SshMembers(
     args = List.copyOf(args);
     env = Map.copyOf(env);
   }
-
-  /** Creates a configuration without extra environment variables. */
-  public SshMembers(
-      EtcdBinary etcd,
-      boolean chosenByPath,
-      List<EtcdBinary> upgrades,
-      List<String> args,
-      @Nullable LocalSecurity security,
-      Path failedLogs) {
-    this(etcd, chosenByPath, upgrades, args, security, failedLogs, Map.of());
-  }
 }

@@ -37,15 +37,6 @@ public final class StubCoordinator implements Coordinator {
   private final KeepAliveStream keepAlives;
 
   /**
-   * Takes ownership of the channel.
-   *
-   * @param timeout the deadline of each call, including the wait for a lock
-   */
-  public StubCoordinator(ManagedChannel channel, Duration timeout) {
-    this(channel, timeout, () -> null);
-  }
-
-  /**
    * Takes ownership of a channel whose calls carry an auth token.
    *
    * @param token supplies the token that the channel adds to a new call

@@ -15,11 +15,6 @@ public record Peer(
   /** The number of client stream IDs on an HTTP/2 connection. */
   public static final int ALL_STREAMS = 1 << 30;
 
-  /** Creates a peer without authentication. */
-  public Peer(String authority, boolean tls, int maxStreams) {
-    this(authority, tls, maxStreams, () -> null);
-  }
-
   public Peer {
     if (maxStreams < 1 || maxStreams > ALL_STREAMS) {
       throw new IllegalArgumentException(

@@ -85,12 +85,6 @@ public final class PinnedChannel implements Http2Transport.Owner {
     this.pause = new ReconnectBackoff(seed);
   }
 
-  /** Creates a channel that reconnects independently of others. */
-  public PinnedChannel(
-      EventLoop loop, Ticks ticks, LoopBuffers buffers, Dialer dialer, Peer peer, long seed) {
-    this(loop, ticks, buffers, dialer, peer, new Outage(), seed);
-  }
-
   /** Begins to connect. */
   public void open() {
     ticks.add(tick);

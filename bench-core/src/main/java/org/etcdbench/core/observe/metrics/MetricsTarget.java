@@ -26,9 +26,4 @@ public record MetricsTarget(String member, URI url, @Nullable String memberId) {
               + url.getHost());
     }
   }
-
-  /** Accepts the page of any member. */
-  public MetricsTarget(String member, URI url) {
-    this(member, url, null);
-  }
 }

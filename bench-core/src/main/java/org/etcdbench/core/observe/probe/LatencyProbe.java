@@ -83,16 +83,6 @@ public final class LatencyProbe implements AutoCloseable {
     thread.setDaemon(true);
   }
 
-  /**
-   * Starts probing all members.
-   *
-   * @param exceeded called at most once, on another thread, with a description of the violation
-   */
-  public static LatencyProbe start(
-      Cluster cluster, List<LatencyLimit> limits, Time time, Consumer<String> exceeded) {
-    return start(cluster, cluster.endpoints(), limits, time, exceeded);
-  }
-
   /** Starts probing only the given members. */
   public static LatencyProbe start(
       Cluster cluster,

@@ -37,57 +37,6 @@ public record LogAnalysis(
     notChecked = List.copyOf(notChecked);
   }
 
-  /** Creates an analysis without faults. */
-  public LogAnalysis(
-      List<LogSource> sources,
-      List<LoggedMember> members,
-      long leaderChanges,
-      long lostLeaders,
-      List<LogCause> causes,
-      SlowRequests requests,
-      @Nullable LogTimeline timeline,
-      List<Warning> otherWarnings,
-      boolean assumedUtc) {
-    this(
-        sources,
-        members,
-        leaderChanges,
-        lostLeaders,
-        causes,
-        requests,
-        timeline,
-        otherWarnings,
-        assumedUtc,
-        List.of(),
-        List.of());
-  }
-
-  /** Creates an analysis that names nothing as not checked. */
-  public LogAnalysis(
-      List<LogSource> sources,
-      List<LoggedMember> members,
-      long leaderChanges,
-      long lostLeaders,
-      List<LogCause> causes,
-      SlowRequests requests,
-      @Nullable LogTimeline timeline,
-      List<Warning> otherWarnings,
-      boolean assumedUtc,
-      List<LogFault> faults) {
-    this(
-        sources,
-        members,
-        leaderChanges,
-        lostLeaders,
-        causes,
-        requests,
-        timeline,
-        otherWarnings,
-        assumedUtc,
-        faults,
-        List.of());
-  }
-
   /** A check that needs other evidence than these logs. */
   public enum NotChecked {
     /** A member runs etcd 3.6 or later, which does not log that an alarm is raised or disarmed. */
@@ -111,17 +60,7 @@ public record LogAnalysis(
       long count,
       String example,
       boolean routine,
-      boolean significant) {
-    /** Creates a warning that is significant if it is an unusual error. */
-    public Warning(String message, boolean error, long count, String example, boolean routine) {
-      this(message, error, count, example, routine, error && !routine);
-    }
-
-    /** Creates a warning whose example is its message. */
-    public Warning(String message, boolean error, long count) {
-      this(message, error, count, message, false, error);
-    }
-  }
+      boolean significant) {}
 
   /** The analysis for a file, with hashes for the parts of prefixes that can name a person. */
   public LogAnalysis withHiddenKeys() {

@@ -35,28 +35,6 @@ public record LogCause(
     slowCompactions = List.copyOf(slowCompactions);
   }
 
-  /** Creates a cause that affected one member, and whose delays were all separate. */
-  public LogCause(
-      Kind kind,
-      String member,
-      Duration held,
-      long events,
-      Duration longest,
-      long waitingRequests,
-      long lateHeartbeats) {
-    this(
-        kind,
-        member,
-        held,
-        events,
-        longest,
-        waitingRequests,
-        lateHeartbeats,
-        events + waitingRequests + lateHeartbeats,
-        List.of(new Member(member, held)),
-        List.of());
-  }
-
   /**
    * A member that was delayed.
    *

@@ -29,23 +29,6 @@ public record LogFault(
     members = List.copyOf(members);
   }
 
-  /** Creates a fault with the usual severity and advice. */
-  public LogFault(
-      String code,
-      String summary,
-      String example,
-      boolean fatal,
-      List<Member> members,
-      boolean over) {
-    this(code, summary, example, fatal, members, over, fatal, null);
-  }
-
-  /** Creates a fault that is not known to be over. */
-  public LogFault(
-      String code, String summary, String example, boolean fatal, List<Member> members) {
-    this(code, summary, example, fatal, members, false, fatal, null);
-  }
-
   /**
    * The lines of one member that report the fault.
    *

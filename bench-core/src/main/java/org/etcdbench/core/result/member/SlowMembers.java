@@ -1,6 +1,5 @@
 package org.etcdbench.core.result.member;
 
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -10,7 +9,6 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
-import org.etcdbench.core.internal.Words;
 
 /**
  * The members that are much slower than the best of their cluster.
@@ -108,10 +106,5 @@ public record SlowMembers(Set<String> disks, Set<String> distant) {
   /** How much of the commit time the slow members cause together. */
   public double costMs(Quorum quorum) {
     return quorum.commitMs() - withEqualDistances(withEqualDisks(quorum)).commitMs();
-  }
-
-  /** Names in a sentence, such as {@code m4, m5 and m6}. */
-  public static String list(Collection<String> names) {
-    return Words.list(names);
   }
 }

@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -70,33 +69,12 @@ public final class Baselines {
   }
 
   /**
-   * Returns the directory of a baseline's last result, if the name exists.
-   *
-   * @throws IOException if the baselines file is unreadable or malformed
-   */
-  public Optional<Path> find(String name) throws IOException {
-    List<Path> all = findAll(name);
-    return all.isEmpty() ? Optional.empty() : Optional.of(all.get(all.size() - 1));
-  }
-
-  /**
    * Returns the directories of a baseline's results; empty if the name is unknown.
    *
    * @throws IOException if the baselines file is unreadable or malformed
    */
   public List<Path> findAll(String name) throws IOException {
     return read().getOrDefault(name, List.of()).stream().map(folder::resolve).toList();
-  }
-
-  /**
-   * Sets a baseline to one result, replacing any previous value. Safe across processes.
-   *
-   * @param name see {@link #isName}
-   * @param result the name of a result's directory in the folder
-   * @throws IOException if the file cannot be read or written
-   */
-  public void pin(String name, String result) throws IOException {
-    pin(name, List.of(result));
   }
 
   /**

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -167,19 +166,6 @@ public final class ResultStore implements Closeable {
                   .orElse("not an etcd-bench result: the directory has no " + RUN_JSON));
     }
     return file;
-  }
-
-  /**
-   * Reads the time series, even while it is still being written.
-   *
-   * @param path a result's directory, or its {@code run.json} under any name
-   * @return in the order of time within a run; empty if nothing was observed
-   * @throws ResultFormatException naming the line that cannot be read
-   */
-  public static List<SeriesEntry> loadSeries(Path path) throws IOException {
-    List<SeriesEntry> entries = new ArrayList<>();
-    readSeries(path, entries::add);
-    return entries;
   }
 
   /**

@@ -1,6 +1,5 @@
 package org.etcdbench.report.format.terminal;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -16,11 +15,6 @@ public final class TextGrid {
   private final int columns;
   private final Set<Integer> left;
   private final List<Line> lines = new ArrayList<>();
-
-  /** Creates a grid of at least 2 columns. Only the first and last are left-aligned. */
-  public TextGrid(int columns) {
-    this(columns, Set.of(0, columns - 1));
-  }
 
   /** Creates a grid whose columns are right-aligned, except the zero-based {@code left}. */
   public TextGrid(int columns, Set<Integer> left) {
@@ -47,20 +41,6 @@ public final class TextGrid {
     lines.add(new Cells(List.copyOf(cells)));
   }
 
-  /** Adds a line of cells; the cell in {@code column} continues on further lines if it is wider. */
-  public void addWrapped(List<String> cells, int column, int width) {
-    List<String> line = new ArrayList<>(cells);
-    String indent = "";
-    String cell = cells.get(column);
-    for (String part :
-        cell.length() <= width ? List.of(cell) : Wrap.at(cell, width - GAP.length())) {
-      line.set(column, indent + part);
-      addCells(line);
-      line.replaceAll(printed -> "");
-      indent = GAP;
-    }
-  }
-
   /** Adds a line of headings, which together must span all columns. */
   public void addHeads(List<Head> heads) {
     int above = heads.stream().mapToInt(Head::columns).sum();
@@ -85,12 +65,6 @@ public final class TextGrid {
   public List<String> lines() {
     int[] widths = widths();
     return lines.stream().map(line -> text(line, widths).stripTrailing()).toList();
-  }
-
-  public void write(Appendable out) throws IOException {
-    for (String line : lines()) {
-      out.append(line).append('\n');
-    }
   }
 
   private String text(Line line, int[] widths) {

@@ -1,15 +1,11 @@
 package org.etcdbench.report.format.terminal;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /** Breaks text into lines. */
 public final class Wrap {
-  /** The line width of paragraphs between tables. */
-  public static final int PROSE_WIDTH = 100;
-
   private static final Pattern AFTER_BREAK = Pattern.compile("(?<= )|(?<=\\+)(?!\\d)");
 
   private Wrap() {}
@@ -30,19 +26,6 @@ public final class Wrap {
     }
     lines.add(line.stripTrailing());
     return lines;
-  }
-
-  /** Writes a paragraph, wrapped at {@link #PROSE_WIDTH}. */
-  public static void writeProse(String text, Appendable out) throws IOException {
-    write("", 0, text, PROSE_WIDTH, out);
-  }
-
-  /** Writes an indented paragraph, with a label in the indent of its first line. */
-  public static void write(String label, int indent, String text, int width, Appendable out)
-      throws IOException {
-    for (String line : lines(label, indent, text, width)) {
-      out.append(line).append('\n');
-    }
   }
 
   /** The lines that {@link #write} writes. */

@@ -2,7 +2,6 @@ package org.etcdbench.core.run.internal.load;
 
 import java.util.OptionalLong;
 import org.etcdbench.core.cluster.Cluster;
-import org.etcdbench.core.cluster.internal.LoadTls;
 import org.etcdbench.core.coordination.CoordinatedDriver;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.DriverSettings;
@@ -21,23 +20,6 @@ public final class ScenarioDrivers {
   /** The driver for built-in requests that accompany a scenario, which may be a custom one. */
   public static DriverKind builtIn(Scenario scenario) {
     return scenario.driver() == DriverKind.OTHER ? DriverKind.LEAN : scenario.driver();
-  }
-
-  /**
-   * Opens a driver on a cluster.
-   *
-   * @param clusterIsReused whether the cluster outlives the scenario, so locks and leases must be
-   *     released
-   */
-  public static Driver open(
-      Scenario scenario, Cluster cluster, boolean clusterIsReused, Time time) {
-    return open(
-        scenario,
-        settings(scenario, cluster, LoadTls.of(cluster).provider()),
-        OptionalLong.empty(),
-        cluster.managed(),
-        clusterIsReused,
-        time);
   }
 
   public static DriverSettings settings(Scenario scenario, Cluster cluster, TlsProvider tls) {

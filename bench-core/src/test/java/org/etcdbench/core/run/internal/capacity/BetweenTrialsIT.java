@@ -11,6 +11,7 @@ import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.Plans;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.Session;
 import org.etcdbench.core.run.internal.scenario.HeldCluster;
@@ -42,7 +43,7 @@ class BetweenTrialsIT {
                 EtcdForTests.settings(EtcdForTests.version(version), workRoot), Time.SYSTEM);
         Cluster cluster = clusters.open(1, "searched");
         RawEtcd raw = new RawEtcd(cluster.endpoints().get(0))) {
-      Session session = new Session("it", clusters, "0", Time.SYSTEM, silent);
+      Session session = Plans.session("it", clusters, "0", Time.SYSTEM, silent);
       RecoveryProbe probe = new RecoveryProbe(session, HeldCluster.of(cluster, silent), test, plan);
       BetweenTrials between = new BetweenTrials(cluster, test, probe, true);
       double emptyBytes = between.makeRoom().freeBytes();

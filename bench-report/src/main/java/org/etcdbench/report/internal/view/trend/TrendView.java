@@ -48,10 +48,6 @@ public final class TrendView {
         TrendFinding.grouped(trend, answer.rows()).stream().flatMap(List::stream).toList();
   }
 
-  public static Document of(Trend trend) {
-    return of(trend, List.of());
-  }
-
   /** Builds the document, and names the results that could not be used, oldest first. */
   public static Document of(Trend trend, List<String> skipped) {
     String headline = TrendAnswer.of(trend).remarks().get(0).text();

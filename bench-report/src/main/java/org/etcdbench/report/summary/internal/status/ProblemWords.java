@@ -3,7 +3,6 @@ package org.etcdbench.report.summary.internal.status;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.etcdbench.core.result.Finding;
 
 /** The short descriptions of the findings that invalidate a test. */
@@ -39,15 +38,5 @@ public final class ProblemWords {
   /** Lists the descriptions; empty if there are no codes. */
   public static String of(List<Finding.Code> codes) {
     return codes.stream().map(ProblemWords::of).collect(Collectors.joining(SEPARATOR));
-  }
-
-  /**
-   * The codes whose exact descriptions a text lists. It serves only the constructors of {@code
-   * Figures} that receive no codes.
-   */
-  public static List<Finding.Code> codesIn(String problem) {
-    return Stream.of(problem.split(SEPARATOR, -1))
-        .flatMap(words -> Stream.of(Finding.Code.values()).filter(code -> of(code).equals(words)))
-        .toList();
   }
 }
