@@ -800,26 +800,62 @@
                 <configuration>
                   <sourcepath>${javadoc.sources}</sourcepath>
                   <overview>${javadoc.overview}</overview>
-                  <!-- the packages whose description says "For users" -->
+                  <!-- the types that the supported API reaches; JavadocPagesTest derives them -->
                   <sourceFileIncludes>
                     <include>org/etcdbench/api/*.java</include>
                     <include>org/etcdbench/junit/*.java</include>
-                    <include>org/etcdbench/core/access/*.java</include>
+                    <include>org/etcdbench/core/access/Access.java</include>
+                    <include>org/etcdbench/core/access/Credentials.java</include>
+                    <include>org/etcdbench/core/access/Tls.java</include>
+                    <include>org/etcdbench/core/access/TlsMaterial.java</include>
+                    <include>org/etcdbench/core/access/package-info.java</include>
                     <include>org/etcdbench/core/result/*.java</include>
-                    <include>org/etcdbench/core/result/member/*.java</include>
-                    <include>org/etcdbench/core/result/store/*.java</include>
+                    <include>org/etcdbench/core/result/member/ActiveAlarm.java</include>
+                    <include>org/etcdbench/core/result/member/DataHashes.java</include>
+                    <include>org/etcdbench/core/result/member/MemberEntry.java</include>
+                    <include>org/etcdbench/core/result/member/MemberHash.java</include>
+                    <include>org/etcdbench/core/result/member/package-info.java</include>
                     <include>org/etcdbench/core/scenario/*.java</include>
-                    <!-- the other types that their methods return -->
                     <include>report/metric/Measured.java</include>
                     <include>report/metric/Metric.java</include>
                     <include>report/metric/TimeDistribution.java</include>
                     <include>report/scaleout/Forecast.java</include>
                     <include>report/stats/Interval.java</include>
-                    <include>report/stats/Sample.java</include>
-                    <include>report/summary/Change.java</include>
                     <include>report/summary/HeadlineChange.java</include>
                     <include>report/summary/Objective.java</include>
                   </sourceFileIncludes>
+                  <sourceFileExcludes>
+                    <exclude>org/etcdbench/core/result/ClientLibraries.java</exclude>
+                    <exclude>org/etcdbench/core/result/ClusterChange.java</exclude>
+                    <exclude>org/etcdbench/core/result/ComparedRuns.java</exclude>
+                    <exclude>org/etcdbench/core/result/EnvironmentKey.java</exclude>
+                    <exclude>org/etcdbench/core/result/ErrorCount.java</exclude>
+                    <exclude>org/etcdbench/core/result/Fingerprint.java</exclude>
+                    <exclude>org/etcdbench/core/result/MethodRevisions.java</exclude>
+                    <exclude>org/etcdbench/core/result/QuorumRun.java</exclude>
+                    <exclude>org/etcdbench/core/result/RequestError.java</exclude>
+                    <exclude>org/etcdbench/core/result/ResultKind.java</exclude>
+                    <exclude>org/etcdbench/core/result/ResultSummary.java</exclude>
+                    <exclude>org/etcdbench/core/result/ResumeLimits.java</exclude>
+                    <exclude>org/etcdbench/core/result/SeriesColumn.java</exclude>
+                    <exclude>org/etcdbench/core/result/SeriesEntry.java</exclude>
+                    <exclude>org/etcdbench/core/result/SeriesPoint.java</exclude>
+                    <exclude>org/etcdbench/core/result/SetupDifferences.java</exclude>
+                    <exclude>org/etcdbench/core/scenario/ByteSizes.java</exclude>
+                    <exclude>org/etcdbench/core/scenario/CpuDemand.java</exclude>
+                    <exclude>org/etcdbench/core/scenario/CpuShare.java</exclude>
+                    <exclude>org/etcdbench/core/scenario/DatabaseQuota.java</exclude>
+                    <exclude>org/etcdbench/core/scenario/Durations.java</exclude>
+                    <exclude>org/etcdbench/core/scenario/EtcdArgs.java</exclude>
+                    <exclude>org/etcdbench/core/scenario/MemberDelays.java</exclude>
+                    <exclude>org/etcdbench/core/scenario/MemberMachine.java</exclude>
+                    <exclude>org/etcdbench/core/scenario/Pairing.java</exclude>
+                    <exclude>org/etcdbench/core/scenario/PeerDelay.java</exclude>
+                    <exclude>org/etcdbench/core/scenario/Quantities.java</exclude>
+                    <exclude>org/etcdbench/core/scenario/ShortestLease.java</exclude>
+                    <exclude>org/etcdbench/core/scenario/SteadyLoads.java</exclude>
+                    <exclude>org/etcdbench/core/scenario/WhatIf.java</exclude>
+                  </sourceFileExcludes>
                   <!-- what bench-junit imports; these are not resolved transitively -->
                   <additionalDependencies>
                     <additionalDependency>
@@ -861,7 +897,7 @@
                   </groups>
                   <doctitle>etcd-bench ${project.version}</doctitle>
                   <windowtitle>etcd-bench</windowtitle>
-                  <bottom>Licensed under the Apache License 2.0.</bottom>
+                  <bottom>The constructors of records that the library only returns are not supported API. Licensed under the Apache License 2.0.</bottom>
                   <doclint>reference</doclint>
                   <quiet>true</quiet>
                 </configuration>

@@ -1,7 +1,7 @@
 /**
  * Runs benchmarks from Java, starting at {@link org.etcdbench.api.EtcdBench}.
  *
- * <p>For users. {@code docs/guides/library.md} has examples.
+ * <p>{@code docs/guides/library.md} has examples.
  */
 // Must not depend on the command line or on a test framework.
 @NullMarked

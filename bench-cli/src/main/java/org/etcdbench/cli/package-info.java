@@ -3,8 +3,6 @@
  * profiles to runs, and results to reports.
  *
  * <p>Must not measure or calculate anything itself.
- *
- * <p>Internal; classes that have already been released remain available.
  */
 @NullMarked
 package org.etcdbench.cli;

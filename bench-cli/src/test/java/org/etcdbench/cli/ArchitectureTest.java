@@ -5,22 +5,13 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.collect.Maps;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.Executor;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.etcdbench.core.load.Loops;
 import org.etcdbench.core.tier.LintRules;
@@ -286,56 +277,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void eachPackageOfAReleasedModuleSaysWhetherItIsForUsers() throws IOException {
-    assertThat(packageDescriptions())
-        .isNotEmpty()
-        .allSatisfy(
-            (directory, text) ->
-                assertThat(text).as(directory).containsAnyOf("For users", "Internal"));
-  }
-
-  @Test
-  void theJavadocHasExactlyThePackagesForUsers() throws IOException {
-    Pattern included = Pattern.compile("<include>(org/etcdbench/.*)/\\*\\.java</include>");
-    String pom = Files.readString(Repo.root().resolve("pom.xml"));
-
-    assertThat(included.matcher(pom).results().map(found -> found.group(1)))
-        .containsExactlyInAnyOrderElementsOf(
-            Maps.filterValues(packageDescriptions(), text -> text.contains("For users")).keySet());
-  }
-
-  /** The package-info of each package in a released module, by its directory. */
-  private static Map<String, String> packageDescriptions() throws IOException {
-    Map<String, String> descriptions = new TreeMap<>();
-    for (String module : List.of("core", "report", "api", "junit", "cli")) {
-      Path sources = Repo.root().resolve("bench-" + module + "/src/main/java");
-      try (Stream<Path> files = Files.walk(sources)) {
-        for (Path file : files.filter(path -> path.endsWith("package-info.java")).toList()) {
-          descriptions.put(sources.relativize(file.getParent()).toString(), Files.readString(file));
-        }
-      }
-    }
-    return descriptions;
-  }
-
-  @Test
   void theLibraryExposesNoInternalType() {
-    assertThat(
-            CLASSES.stream()
-                .filter(
-                    resideInAnyPackage(
-                            "org.etcdbench.api",
-                            "org.etcdbench.core.access",
-                            "org.etcdbench.core.scenario",
-                            "org.etcdbench.core.result..")
-                        .and(resideInAPackage("..internal..").negate()))
-                .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC))
-                .flatMap(type -> type.getMembers().stream())
-                .filter(member -> member.getModifiers().contains(JavaModifier.PUBLIC)))
-        .isNotEmpty()
-        .noneMatch(
-            member ->
-                member.getAllInvolvedRawTypes().stream()
-                    .anyMatch(resideInAPackage("..internal..")));
+    assertThat(SupportedApi.types()).isNotEmpty().noneMatch(resideInAPackage("..internal.."));
   }
 }

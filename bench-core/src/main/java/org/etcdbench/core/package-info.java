@@ -2,8 +2,6 @@
  * Measures etcd clusters: the plan, the cluster under test, load generation, recording and results.
  *
  * <p>Must not depend on the command line, reports or a terminal.
- *
- * <p>Internal. Released types stay compatible.
  */
 @NullMarked
 package org.etcdbench.core;

@@ -528,8 +528,8 @@ class ArchitectureTest {
 
   @Test
   void hasNoCycles() {
-    // The entry points in run call run.internal, which needs the released records, enums and
-    // interfaces in run. These cannot move, so only dependencies on them may close a cycle.
+    // The entry points in run call run.internal, which needs the records, enums and
+    // interfaces in run. Only dependencies on these may close a cycle.
     slices()
         .matching(CORE + ".(**)")
         .should()
@@ -538,7 +538,7 @@ class ArchitectureTest {
             resideInAPackage(in("run.internal.."))
                 .and(not(resideInAnyPackage(in("run.internal.load"), in("run.internal.prefill")))),
             resideInAPackage(in("run")).and(RECORDS.or(ENUMS).or(INTERFACES)))
-        // released records copy and identify themselves through these, which other modules need too
+        // the records copy and identify themselves through these, which other modules need too
         .ignoreDependency(
             resideInAPackage(in("scenario")),
             belongToAnyOf(ScenarioBuilder.class, Identifiers.class))
@@ -552,7 +552,7 @@ class ArchitectureTest {
         .matching(CORE + ".(*)..")
         .should()
         .beFreeOfCycles()
-        // observe needs cluster, and this provider in it reads metrics; both have released types
+        // observe needs cluster, and this provider in it reads metrics
         .ignoreDependency(
             resideInAPackage(in("cluster.ssh")), resideInAPackage(in("observe.metrics..")))
         .check(PRODUCTION);
@@ -560,7 +560,7 @@ class ArchitectureTest {
 
   @Test
   void noClassOfRunIsInACycleWithItsImplementationExceptTheListener() {
-    // the released method RunListener.both must create an implementation of its own interface
+    // RunListener.both creates an implementation of its own interface
     assertThat(PRODUCTION.that(resideInAPackage(in("run"))))
         .filteredOn(ArchitectureTest::isReachedFromItsImplementation)
         .extracting(JavaClass::getSimpleName)

@@ -1,8 +1,4 @@
-/**
- * Runs benchmarks in JUnit tests, with the annotation {@link org.etcdbench.junit.EtcdBench}.
- *
- * <p>For users, together with {@code org.etcdbench.api}.
- */
+/** Runs benchmarks in JUnit tests, with the annotation {@link org.etcdbench.junit.EtcdBench}. */
 // Depends only on org.etcdbench.api and JUnit Jupiter.
 @NullMarked
 package org.etcdbench.junit;

@@ -2,8 +2,6 @@
  * Interprets results and presents them as tables, comparisons and machine-readable formats.
  *
  * <p>Must not depend on clocks, threads, etcd or the command line.
- *
- * <p>Internal; classes that were already released remain available.
  */
 @NullMarked
 package org.etcdbench.report;

@@ -1,8 +1,4 @@
-/**
- * Types that the library, the runner and the commands share.
- *
- * <p>Internal; may change in any release.
- */
+/** Types that the library, the runner and the commands share. */
 @NullMarked
 package org.etcdbench.api.internal;
 

@@ -1,8 +1,4 @@
-/**
- * The process environment of a command: streams, prompts, exit codes and related helpers.
- *
- * <p>Internal.
- */
+/** The process environment of a command: streams, prompts, exit codes and related helpers. */
 @NullMarked
 package org.etcdbench.cli.console;
 

@@ -5,8 +5,6 @@
  * containers itself; see {@code Engine}.
  *
  * <p>Must not depend on commands, options, the load or the result.
- *
- * <p>Internal; classes that have already been released remain available.
  */
 @NullMarked
 package org.etcdbench.cli.docker;

@@ -1,8 +1,4 @@
-/**
- * Helpers that the commands share.
- *
- * <p>Internal; may change in any release.
- */
+/** Helpers that the commands share. */
 @NullMarked
 package org.etcdbench.cli.internal;
 

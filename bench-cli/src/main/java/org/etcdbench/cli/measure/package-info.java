@@ -1,8 +1,4 @@
-/**
- * The commands {@code run}, {@code capacity} and {@code disturb}, and their progress output.
- *
- * <p>Internal.
- */
+/** The commands {@code run}, {@code capacity} and {@code disturb}, and their progress output. */
 @NullMarked
 package org.etcdbench.cli.measure;
 

@@ -1,8 +1,6 @@
 /**
  * The commands that inspect or manage members: {@code cluster}, {@code preflight} and {@code
  * capture}.
- *
- * <p>Internal.
  */
 @NullMarked
 package org.etcdbench.cli.members;

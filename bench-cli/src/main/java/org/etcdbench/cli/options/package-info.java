@@ -1,8 +1,4 @@
-/**
- * Options that are shared by several groups of commands.
- *
- * <p>Internal.
- */
+/** Options that are shared by several groups of commands. */
 @NullMarked
 package org.etcdbench.cli.options;
 

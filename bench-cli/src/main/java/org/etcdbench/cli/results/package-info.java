@@ -1,8 +1,6 @@
 /**
  * The commands that work on saved results: {@code report}, {@code compare}, {@code gate}, {@code
  * trend} and {@code import}.
- *
- * <p>Internal.
  */
 @NullMarked
 package org.etcdbench.cli.results;

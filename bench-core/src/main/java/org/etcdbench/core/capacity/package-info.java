@@ -5,8 +5,6 @@
  *
  * <p>Must not depend on members, threads or clocks, so that the same search can run in virtual
  * time.
- *
- * <p>Internal. Released types stay compatible.
  */
 @NullMarked
 package org.etcdbench.core.capacity;

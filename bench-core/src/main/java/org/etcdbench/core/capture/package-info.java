@@ -5,8 +5,6 @@
  *
  * <p>Must not depend on gRPC, on how load is generated or on what reads the profile. Never reveals
  * more than the first two levels of a key.
- *
- * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.capture;

@@ -3,8 +3,6 @@
  * load generator. Contains only pure functions over results.
  *
  * <p>Must not depend on how results are measured, observed, saved or printed.
- *
- * <p>Internal; API that was already released remains available.
  */
 @NullMarked
 package org.etcdbench.core.cause;

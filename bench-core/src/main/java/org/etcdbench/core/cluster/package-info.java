@@ -3,8 +3,6 @@
  * the queries and maintenance operations that a run performs on them.
  *
  * <p>Must not depend on the load, recorders or result files.
- *
- * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.cluster;

@@ -4,8 +4,6 @@
  * {@link org.etcdbench.core.coordination.CoordinatedDriver}.
  *
  * <p>Must not depend on the load or on how its measurements are evaluated.
- *
- * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.coordination;

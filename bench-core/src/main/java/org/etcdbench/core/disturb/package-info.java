@@ -3,8 +3,6 @@
  * computes their impact from the recorded requests. Contains only pure computation.
  *
  * <p>Must not depend on how events are applied to a member or how requests are sent.
- *
- * <p>Internal. Released types stay compatible.
  */
 @NullMarked
 package org.etcdbench.core.disturb;

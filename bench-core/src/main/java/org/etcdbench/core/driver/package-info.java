@@ -3,8 +3,6 @@
  *
  * <p>Must not depend on a clock, the load or a recorder: the caller of the SPI measures, and a
  * driver only sends a request and reports its outcome.
- *
- * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.driver;

@@ -4,8 +4,6 @@
  * responses). The entry point is {@link org.etcdbench.core.load.Loops}.
  *
  * <p>Must not depend on members, other than connections to them, or on how results are evaluated.
- *
- * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.load;

@@ -3,8 +3,6 @@
  * properties.
  *
  * <p>Must not depend on the load, the driver or how observations affect a result.
- *
- * <p>Internal; API that was already released remains available.
  */
 @NullMarked
 package org.etcdbench.core.observe;

@@ -4,8 +4,6 @@
  * limit.
  *
  * <p>Must not depend on profiles, load, saved results or how checks are printed.
- *
- * <p>Internal; API that was already released remains available.
  */
 @NullMarked
 package org.etcdbench.core.preflight;

@@ -3,8 +3,6 @@
  * {@link org.etcdbench.core.run.Plan}. Reports all errors at once, each with its location.
  *
  * <p>Must not depend on plan execution, clusters, saved results or the command line.
- *
- * <p>Internal. Released types stay compatible.
  */
 @NullMarked
 package org.etcdbench.core.profile;

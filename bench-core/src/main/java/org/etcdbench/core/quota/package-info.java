@@ -2,8 +2,6 @@
  * Ensures that the data written by a load fits in the members' databases.
  *
  * <p>Must not depend on how load is generated or how results are evaluated.
- *
- * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.quota;

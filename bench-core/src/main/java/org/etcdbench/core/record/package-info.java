@@ -4,8 +4,6 @@
  *
  * <p>Must not depend on the request type, the target member or how the numbers are interpreted. A
  * recorder is used for one iteration and is never reset.
- *
- * <p>Internal; API that was already released remains available.
  */
 @NullMarked
 package org.etcdbench.core.record;

@@ -3,8 +3,6 @@
  * results.
  *
  * <p>Must not depend on YAML, result files, the command line or reports.
- *
- * <p>Internal; API that was already released remains available.
  */
 @NullMarked
 package org.etcdbench.core.run;

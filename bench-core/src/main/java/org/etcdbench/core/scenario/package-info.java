@@ -3,7 +3,8 @@
  * operation, consistency, target, load, sizes and duration. Also defines the possible outcomes of a
  * request.
  *
- * <p>For users, together with {@code org.etcdbench.api}.
+ * <p>The library returns some of these types. Their accessors are supported, but their constructors
+ * and other methods are not, except those of {@link org.etcdbench.core.scenario.Slo}.
  */
 // Contains only value types. Must not depend on how requests are built, sent, timed or stored.
 @NullMarked

@@ -7,8 +7,6 @@
  * through the inverse of the cumulative rate Λ(t) = ∫λ. Intervals are never rounded or summed.
  *
  * <p>Must not depend on the content of a request, how it is sent, or the current time.
- *
- * <p>Internal. Released types stay compatible.
  */
 @NullMarked
 package org.etcdbench.core.schedule;

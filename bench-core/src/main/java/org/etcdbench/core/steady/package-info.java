@@ -5,8 +5,6 @@
  *
  * <p>Contains pure functions of series with one value per second. Must not depend on the source of
  * the series, how long the caller waits, or what the caller does with the result.
- *
- * <p>Internal. Released types stay compatible.
  */
 @NullMarked
 package org.etcdbench.core.steady;

@@ -3,8 +3,6 @@
  * passwords. Handles the encodings and line endings that editors and spreadsheets produce.
  *
  * <p>Must not interpret the content of these files.
- *
- * <p>Internal. Released types stay compatible.
  */
 @NullMarked
 package org.etcdbench.core.text;

@@ -3,8 +3,6 @@
  * without real delays.
  *
  * <p>This is the lowest layer of core and must not depend on any other part of it.
- *
- * <p>Internal. Released types stay compatible.
  */
 @NullMarked
 package org.etcdbench.core.time;

@@ -5,8 +5,6 @@
  *
  * <p>Must not depend on how writes are generated or sent, except for the markers in their values,
  * or on how the measurements are evaluated.
- *
- * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.watch;

@@ -3,8 +3,6 @@
  * and the request index, so a run can be reproduced byte for byte.
  *
  * <p>Must not depend on when a request is scheduled, how it is sent, or its outcome.
- *
- * <p>Internal. Released types stay compatible.
  */
 @NullMarked
 package org.etcdbench.core.workload;

@@ -3,8 +3,6 @@
  * readable without style sheets or scripts, in print, and with a screen reader.
  *
  * <p>Must not depend on results, metrics or HTML pages, or know what a value means.
- *
- * <p>Internal; classes that were already released remain available.
  */
 @NullMarked
 package org.etcdbench.report.chart;

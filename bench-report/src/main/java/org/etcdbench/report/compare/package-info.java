@@ -3,8 +3,6 @@
  * reports the size and statistical significance of each difference.
  *
  * <p>Must not know how a comparison is laid out or whether a difference is good.
- *
- * <p>Internal; classes that were already released remain available.
  */
 @NullMarked
 package org.etcdbench.report.compare;

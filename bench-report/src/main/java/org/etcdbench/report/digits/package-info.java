@@ -2,8 +2,6 @@
  * Formats numbers consistently in tables, charts, sentences and pages, in every locale.
  *
  * <p>Must not know what a number measures or where the text goes.
- *
- * <p>Internal; classes that were already released remain available.
  */
 @NullMarked
 package org.etcdbench.report.digits;

@@ -5,8 +5,6 @@
  *
  * <p>Output is the same in every locale, and lines end in {@code \n}. Must not know where the
  * output goes, and must not compute statistics.
- *
- * <p>Internal; classes that were already released remain available.
  */
 @NullMarked
 package org.etcdbench.report.format;

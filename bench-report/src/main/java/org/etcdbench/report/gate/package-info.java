@@ -3,8 +3,6 @@
  * exceeds the tolerance.
  *
  * <p>Must not know how the decision is printed or which exit code it maps to.
- *
- * <p>Internal; classes that were already released remain available.
  */
 @NullMarked
 package org.etcdbench.report.gate;

@@ -4,8 +4,6 @@
  * against Little's law.
  *
  * <p>Must not access files or a clock, or depend on how rows are printed.
- *
- * <p>Internal; API that was already released remains available.
  */
 @NullMarked
 package org.etcdbench.report.imported;

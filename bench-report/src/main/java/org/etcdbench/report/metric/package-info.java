@@ -3,8 +3,6 @@
  * extractor, shared by all tables, files and comparisons.
  *
  * <p>Must not know how a metric is printed or compared.
- *
- * <p>Internal; classes that were already released remain available.
  */
 @NullMarked
 package org.etcdbench.report.metric;

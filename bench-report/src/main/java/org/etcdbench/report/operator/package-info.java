@@ -2,8 +2,6 @@
  * Formats member responses for the operator commands, as etcdctl-style tables, plain lines or JSON.
  *
  * <p>Must not know how members are queried, and must not depend on benchmark results.
- *
- * <p>Internal; classes that were already released remain available.
  */
 @NullMarked
 package org.etcdbench.report.operator;

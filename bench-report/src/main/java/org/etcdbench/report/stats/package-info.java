@@ -3,8 +3,6 @@
  * across runs, and exact rank tests for a difference between two groups of runs.
  *
  * <p>Must not know what the scores measure or how they are printed.
- *
- * <p>Internal; classes that were already released remain available.
  */
 @NullMarked
 package org.etcdbench.report.stats;

@@ -3,8 +3,6 @@
  * of figures for each test, and the caveats.
  *
  * <p>Must not depend on line width or on any format.
- *
- * <p>Internal; signatures that have been released stay compatible.
  */
 @NullMarked
 package org.etcdbench.report.summary;

@@ -3,8 +3,6 @@
  * columns with their descriptions and units.
  *
  * <p>Must not depend on a table layout or an output format.
- *
- * <p>Internal; classes that were already released remain available.
  */
 @NullMarked
 package org.etcdbench.report.table;

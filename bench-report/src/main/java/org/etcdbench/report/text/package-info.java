@@ -3,8 +3,6 @@
  *
  * <p>Output is the same in every locale, and lines end in {@code \n}. Must not depend on results:
  * the caller supplies the content.
- *
- * <p>Internal; classes that were already released remain available.
  */
 @NullMarked
 package org.etcdbench.report.text;

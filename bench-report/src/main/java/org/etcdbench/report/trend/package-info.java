@@ -3,8 +3,6 @@
  * scores. There is one series per test and metric, annotated with environment changes.
  *
  * <p>Must not know how a trend is printed or where results are stored.
- *
- * <p>Internal; classes that were already released remain available.
  */
 @NullMarked
 package org.etcdbench.report.trend;

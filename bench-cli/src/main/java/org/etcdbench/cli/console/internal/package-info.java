@@ -1,7 +1,5 @@
 /**
  * Prints documents to a terminal or a pipe, and keeps a live display at the bottom of a terminal.
- *
- * <p>Internal; may change in any release.
  */
 @NullMarked
 package org.etcdbench.cli.console.internal;

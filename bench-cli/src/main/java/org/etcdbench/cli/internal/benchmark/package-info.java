@@ -1,8 +1,6 @@
 /**
  * Translates the command lines of etcd's {@code benchmark} tool into profiles, and prints their
  * results.
- *
- * <p>Internal; may change in any release.
  */
 @NullMarked
 package org.etcdbench.cli.internal.benchmark;

@@ -1,8 +1,4 @@
-/**
- * Builds the help of a command, and writes it for the terminal.
- *
- * <p>Internal; may change in any release.
- */
+/** Builds the help of a command, and writes it for the terminal. */
 @NullMarked
 package org.etcdbench.cli.internal.help;
 

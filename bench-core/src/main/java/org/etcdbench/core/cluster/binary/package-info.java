@@ -3,8 +3,6 @@
  * reports its version and origin.
  *
  * <p>Must not depend on how members are started, what is measured or how messages are displayed.
- *
- * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.cluster.binary;

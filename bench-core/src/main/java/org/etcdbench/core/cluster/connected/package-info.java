@@ -3,8 +3,6 @@
  * members share, wherever they run.
  *
  * <p>Must not depend on whether a member is a process or a container, or on how it is started.
- *
- * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.cluster.connected;

@@ -3,8 +3,6 @@
  * member an equal share using the first mechanism that is available.
  *
  * <p>Must not depend on how a member is started, on the load or on the result.
- *
- * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.cluster.cpu;

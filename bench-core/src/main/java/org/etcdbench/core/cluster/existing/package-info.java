@@ -4,8 +4,6 @@
  * filled.
  *
  * <p>Must not depend on the load or on managed members.
- *
- * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.cluster.existing;

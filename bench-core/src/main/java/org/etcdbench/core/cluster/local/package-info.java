@@ -4,8 +4,6 @@
  * readiness check for all managed members on this machine.
  *
  * <p>Must not depend on the origin of the etcd binary, on the load or on the result.
- *
- * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.cluster.local;

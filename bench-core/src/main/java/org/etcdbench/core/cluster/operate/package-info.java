@@ -4,8 +4,6 @@
  * the others.
  *
  * <p>Must not depend on the load or on how results are displayed.
- *
- * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.cluster.operate;

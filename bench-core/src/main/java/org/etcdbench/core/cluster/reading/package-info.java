@@ -3,8 +3,6 @@
  * anything. The entry point is {@link org.etcdbench.core.cluster.reading.MemberData}.
  *
  * <p>Must not depend on how the keys are interpreted.
- *
- * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.cluster.reading;

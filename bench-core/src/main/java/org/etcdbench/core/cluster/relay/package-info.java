@@ -4,8 +4,6 @@
  *
  * <p>Must not depend on the content of the traffic, on the identity of the members or on how they
  * are started. It copies bytes from port to port, so it also works with TLS.
- *
- * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.cluster.relay;

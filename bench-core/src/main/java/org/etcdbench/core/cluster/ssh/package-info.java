@@ -2,8 +2,6 @@
  * Managed clusters on the user's own hosts, started with the system's OpenSSH client. Everything
  * that runs on a host is in the resource {@code host.sh}. SSH carries commands, logs and counters,
  * but never load.
- *
- * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.cluster.ssh;

@@ -4,8 +4,6 @@
  *
  * <p>Must not depend on the driver SPI, the load or a clock: it only sends calls and reports their
  * outcome.
- *
- * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.driver.coordination;

@@ -5,8 +5,6 @@
  * <p>Must not depend on the driver SPI, the load or a clock: deadlines use the event loop's own
  * time, as its timers do. Every object here belongs to one event loop and is called only on that
  * loop.
- *
- * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.driver.http2;

@@ -4,8 +4,6 @@
  *
  * <p>Must not depend on the load, its driver, {@code core.diagnosis} or how the events affect a
  * result.
- *
- * <p>Internal; API that was already released remains available.
  */
 @NullMarked
 package org.etcdbench.core.observe.logs;

@@ -9,8 +9,6 @@
  * that also runs the members.
  *
  * <p>Must not depend on the load, its driver or how metrics affect a result.
- *
- * <p>Internal; API that was already released remains available.
  */
 @NullMarked
 package org.etcdbench.core.observe.metrics;

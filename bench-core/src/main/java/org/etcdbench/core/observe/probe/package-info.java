@@ -3,8 +3,6 @@
  * cluster's other clients experience.
  *
  * <p>Must not depend on the load or on the action taken when latency is too high.
- *
- * <p>Internal; API that was already released remains available.
  */
 @NullMarked
 package org.etcdbench.core.observe.probe;

@@ -2,7 +2,8 @@
  * Immutable records for the results of operator commands: member health, the member list, data
  * hashes, alarms and defragmentation results.
  *
- * <p>For users, together with {@code org.etcdbench.api}.
+ * <p>The library returns some of these types. Their accessors are supported, but their constructors
+ * and other methods are not.
  */
 // Must not depend on how the data is retrieved or displayed.
 @NullMarked

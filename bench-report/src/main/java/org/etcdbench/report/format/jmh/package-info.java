@@ -2,8 +2,6 @@
  * Writes a result in JMH's formats: the JSON file and the text table.
  *
  * <p>Must not depend on the other formats.
- *
- * <p>Internal.
  */
 @NullMarked
 package org.etcdbench.report.format.jmh;

@@ -2,8 +2,6 @@
  * Lays out text for a terminal: aligned grids, line wrapping, colours and sparklines.
  *
  * <p>Must not depend on results or on any format.
- *
- * <p>Internal.
  */
 @NullMarked
 package org.etcdbench.report.format.terminal;

@@ -1,8 +1,4 @@
-/**
- * Fetches pages from the HTTP endpoints of members.
- *
- * <p>Internal; may change in any release.
- */
+/** Fetches pages from the HTTP endpoints of members. */
 @NullMarked
 package org.etcdbench.core.observe.metrics.internal;
 

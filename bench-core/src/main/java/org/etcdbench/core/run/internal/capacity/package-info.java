@@ -1,8 +1,4 @@
-/**
- * Runs the trials of a capacity search on a cluster.
- *
- * <p>Internal; may change in any release.
- */
+/** Runs the trials of a capacity search on a cluster. */
 @NullMarked
 package org.etcdbench.core.run.internal.capacity;
 

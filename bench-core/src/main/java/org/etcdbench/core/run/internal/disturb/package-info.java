@@ -1,8 +1,4 @@
-/**
- * Applies or observes cluster changes under load, and measures their impact.
- *
- * <p>Internal; may change in any release.
- */
+/** Applies or observes cluster changes under load, and measures their impact. */
 @NullMarked
 package org.etcdbench.core.run.internal.disturb;
 

@@ -1,8 +1,4 @@
-/**
- * Guards that stop a load before it harms a cluster or its other clients.
- *
- * <p>Internal; may change in any release.
- */
+/** Guards that stop a load before it harms a cluster or its other clients. */
 @NullMarked
 package org.etcdbench.core.run.internal.guard;
 

@@ -1,8 +1,4 @@
-/**
- * Run listeners that combine, buffer or adapt events.
- *
- * <p>Internal; may change in any release.
- */
+/** Run listeners that combine, buffer or adapt events. */
 @NullMarked
 package org.etcdbench.core.run.internal.listener;
 

@@ -1,8 +1,4 @@
-/**
- * Connects a load to its target members and runs it under the guards.
- *
- * <p>Internal; may change in any release.
- */
+/** Connects a load to its target members and runs it under the guards. */
 @NullMarked
 package org.etcdbench.core.run.internal.load;
 

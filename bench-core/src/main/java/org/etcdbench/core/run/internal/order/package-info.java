@@ -1,8 +1,4 @@
-/**
- * Orders the runs of a benchmark, assigns their clusters, and replaces spoiled runs.
- *
- * <p>Internal; may change in any release.
- */
+/** Orders the runs of a benchmark, assigns their clusters, and replaces spoiled runs. */
 @NullMarked
 package org.etcdbench.core.run.internal.order;
 

@@ -1,8 +1,4 @@
-/**
- * Writes the data that a cluster must hold before it is measured.
- *
- * <p>Internal; may change in any release.
- */
+/** Writes the data that a cluster must hold before it is measured. */
 @NullMarked
 package org.etcdbench.core.run.internal.prefill;
 

@@ -1,8 +1,4 @@
-/**
- * Runs one scenario on a cluster, from warm-up to result rows.
- *
- * <p>Internal; may change in any release.
- */
+/** Runs one scenario on a cluster, from warm-up to result rows. */
 @NullMarked
 package org.etcdbench.core.run.internal.scenario;
 

@@ -1,8 +1,4 @@
-/**
- * Compares the CPU and heap profiles of two results.
- *
- * <p>Internal; may change in any release.
- */
+/** Compares the CPU and heap profiles of two results. */
 @NullMarked
 package org.etcdbench.report.internal.view.pprof;
 

@@ -1,8 +1,4 @@
-/**
- * Matches metrics pages to the members that they describe.
- *
- * <p>Internal; may change in any release.
- */
+/** Matches metrics pages to the members that they describe. */
 @NullMarked
 package org.etcdbench.core.observe.metrics.internal.match;
 
