@@ -101,7 +101,6 @@
     <assertj.version>3.27.7</assertj.version>
     <axe.version>4.11.1</axe.version>
     <archunit.version>1.5.0</archunit.version>
-    <bouncycastle.version>1.87</bouncycastle.version>
     <commons-statistics.version>1.2</commons-statistics.version>
     <jmh.version>1.37</jmh.version>
     <errorprone.version>2.42.0</errorprone.version>
@@ -229,16 +228,6 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${commons-compress.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.bouncycastle</groupId>
-        <artifactId>bcpkix-jdk18on</artifactId>
-        <version>${bouncycastle.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.bouncycastle</groupId>
-        <artifactId>bcprov-jdk18on</artifactId>
-        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>gg.jte</groupId>

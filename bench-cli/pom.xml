@@ -19,12 +19,8 @@
     <dependency>
       <groupId>org.etcdbench</groupId>
       <artifactId>bench-core</artifactId>
-      <!-- 14 MB that no command loads -->
+      <!-- no command loads these classes -->
       <exclusions>
-        <exclusion>
-          <groupId>org.bouncycastle</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
         <exclusion>
           <groupId>com.google.api.grpc</groupId>
           <artifactId>proto-google-common-protos</artifactId>
@@ -36,10 +32,6 @@
       <artifactId>bench-report</artifactId>
       <exclusions>
         <exclusion>
-          <groupId>org.bouncycastle</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
           <groupId>com.google.api.grpc</groupId>
           <artifactId>proto-google-common-protos</artifactId>
         </exclusion>
@@ -49,10 +41,6 @@
       <groupId>org.etcdbench</groupId>
       <artifactId>bench-api</artifactId>
       <exclusions>
-        <exclusion>
-          <groupId>org.bouncycastle</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
         <exclusion>
           <groupId>com.google.api.grpc</groupId>
           <artifactId>proto-google-common-protos</artifactId>
@@ -87,10 +75,6 @@
       <type>test-jar</type>
       <scope>test</scope>
       <exclusions>
-        <exclusion>
-          <groupId>org.bouncycastle</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
         <exclusion>
           <groupId>com.google.api.grpc</groupId>
           <artifactId>proto-google-common-protos</artifactId>
