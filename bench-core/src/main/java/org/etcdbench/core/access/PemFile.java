@@ -2,6 +2,7 @@ package org.etcdbench.core.access;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -28,10 +29,13 @@ final class PemFile {
 
   private static final Pattern BEGIN = Pattern.compile("(?m)^-----BEGIN ([A-Z0-9 ]+)-----");
 
+  /** The start of {@code -----BEGIN} in base64. */
+  private static final String ENCODED_BEGIN = "LS0tLS1CRUdJTi";
+
   private PemFile() {}
 
-  /** A block between BEGIN and END markers. The value is empty if it is encrypted. */
-  private record Block(String label, Optional<Der> value) {
+  /** The text from a BEGIN marker to its END marker, and the lines between the two. */
+  private record Block(String label, String text, String body) {
     boolean isCertificate() {
       return label.equals("CERTIFICATE") || label.equals("X509 CERTIFICATE");
     }
@@ -39,22 +43,21 @@ final class PemFile {
     boolean isKey() {
       return label.endsWith("PRIVATE KEY");
     }
+
+    boolean isEncrypted() {
+      return label.startsWith("ENCRYPTED") || body.contains(",ENCRYPTED");
+    }
   }
 
   /** Returns the certificates in file order; fails if there are none. */
   static List<X509Certificate> certificates(String option, Path file) throws AccessException {
     List<X509Certificate> certificates = new ArrayList<>();
     List<Block> all = blocks(option, file);
-    for (Der value :
-        all.stream()
-            .filter(Block::isCertificate)
-            .flatMap(block -> block.value().stream())
-            .toList()) {
+    for (Block block : all.stream().filter(Block::isCertificate).toList()) {
+      InputStream in = new ByteArrayInputStream(block.text().getBytes(StandardCharsets.UTF_8));
       try {
         certificates.add(
-            (X509Certificate)
-                CertificateFactory.getInstance("X.509")
-                    .generateCertificate(new ByteArrayInputStream(value.encoded())));
+            (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in));
       } catch (CertificateException e) {
         throw new AccessException(
             option, file, "invalid PEM: cannot parse a certificate: " + e.getMessage(), e);
@@ -85,7 +88,7 @@ final class PemFile {
               : "the file contains no private key",
           null);
     }
-    if (key.get().value().isEmpty()) {
+    if (key.get().isEncrypted()) {
       throw new AccessException(
           option,
           file,
@@ -93,7 +96,8 @@ final class PemFile {
           null);
     }
     try {
-      return PrivateKeys.of(key.get().label(), key.get().value().orElseThrow());
+      byte[] der = Base64.getDecoder().decode(key.get().body().replaceAll("\\s", ""));
+      return PrivateKeys.of(key.get().label(), Der.parse(der));
     } catch (IllegalArgumentException e) {
       throw new AccessException(option, file, "cannot parse the private key: " + e.getMessage(), e);
     }
@@ -101,20 +105,17 @@ final class PemFile {
 
   private static Block block(String text, MatchResult begin) {
     String label = begin.group(1);
-    int end = text.indexOf("-----END " + label, begin.end());
+    String marker = "-----END " + label + "-----";
+    int end = text.indexOf(marker, begin.end());
     if (end < 0) {
-      throw new IllegalArgumentException("-----END " + label + " not found");
+      throw new IllegalArgumentException(marker + " not found");
     }
     String body = text.substring(begin.end(), end);
-    boolean encrypted = label.startsWith("ENCRYPTED") || body.contains(",ENCRYPTED");
-    String base64 =
-        body.lines()
-            .filter(line -> !line.contains(":"))
-            .collect(Collectors.joining())
-            .replaceAll("\\s", "");
-    return new Block(
-        label,
-        encrypted ? Optional.empty() : Optional.of(Der.parse(Base64.getDecoder().decode(base64))));
+    if (!body.startsWith("\n")) {
+      throw new IllegalArgumentException(
+          "the line breaks are missing or written as \\n; save the file with real line breaks");
+    }
+    return new Block(label, begin.group() + body + marker, body);
   }
 
   private static List<Block> blocks(String option, Path file) throws AccessException {
@@ -122,7 +123,7 @@ final class PemFile {
     if (text.isBlank()) {
       throw new AccessException(option, file, "the file is empty", null);
     }
-    String plain = PemText.plain(text);
+    String plain = text.lines().map(String::strip).collect(Collectors.joining("\n"));
     List<Block> blocks;
     try {
       blocks = BEGIN.matcher(plain).results().map(begin -> block(plain, begin)).toList();
@@ -133,7 +134,7 @@ final class PemFile {
       throw new AccessException(
           option,
           file,
-          PemText.isEncoded(text)
+          text.contains(ENCODED_BEGIN)
               ? "the file is base64-encoded PEM, as stored in a Kubernetes Secret; decode it first, for example with base64 -d"
               : "not a PEM file",
           null);
@@ -149,29 +150,14 @@ final class PemFile {
     } catch (AccessDeniedException e) {
       throw new AccessException(option, file, "permission denied", e);
     } catch (NoTextException e) {
-      return fromBytes(option, file, e);
+      String advice =
+          Files.isDirectory(file)
+              ? ""
+              : ". If it is DER or a key store, convert it to PEM with openssl instead";
+      throw new AccessException(
+          option, file, "not a PEM file: the file " + e.getMessage() + advice, e);
     } catch (IOException e) {
       throw new AccessException(option, file, "cannot read the file: " + e.getMessage(), e);
     }
-  }
-
-  /** Reads PEM whose comments are in a legacy encoding, or explains why the file is not PEM. */
-  private static String fromBytes(String option, Path file, NoTextException notText)
-      throws AccessException {
-    String problem = "not a PEM file: the file " + notText.getMessage();
-    try {
-      // A pipe cannot be read twice.
-      if (Files.isRegularFile(file) && Files.size(file) <= MAX_BYTES) {
-        byte[] bytes = Files.readAllBytes(file);
-        String text = new String(bytes, StandardCharsets.ISO_8859_1);
-        if (BEGIN.matcher(text).find()) {
-          return TextFile.plain(text);
-        }
-        problem = BinaryFormat.of(bytes).map(format -> format.advice(file)).orElse(problem);
-      }
-    } catch (IOException e) {
-      notText.addSuppressed(e);
-    }
-    throw new AccessException(option, file, problem, notText);
   }
 }

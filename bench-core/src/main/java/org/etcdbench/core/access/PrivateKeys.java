@@ -5,7 +5,7 @@ import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.HexFormat;
-import java.util.List;
+import java.util.Map;
 
 /**
  * Parses private keys. Java supports only PKCS#8 (RFC 5208), so PKCS#1 and SEC1 keys are first
@@ -22,7 +22,13 @@ final class PrivateKeys {
   /** The tag of the curve parameter in a SEC1 key (RFC 5915). */
   private static final int CURVE = 0xa0;
 
-  private static final List<String> ALGORITHMS = List.of("RSA", "EC", "EdDSA", "RSASSA-PSS");
+  /** Java's names for the identifiers of RSA, EC, Ed25519 and Ed448 (RFC 8410). */
+  private static final Map<String, String> ALGORITHMS =
+      Map.of(
+          "06092a864886f70d010101", "RSA",
+          "06072a8648ce3d0201", "EC",
+          "06032b6570", "EdDSA",
+          "06032b6571", "EdDSA");
 
   private PrivateKeys() {}
 
@@ -38,18 +44,21 @@ final class PrivateKeys {
           case "EC PRIVATE KEY" -> pkcs8(Der.sequence(EC, curve(key)), key);
           default -> key;
         };
-    IllegalArgumentException none =
-        new IllegalArgumentException(
-            "the key type must be one of " + String.join(", ", ALGORITHMS));
-    for (String algorithm : ALGORITHMS) {
-      try {
-        return KeyFactory.getInstance(algorithm)
-            .generatePrivate(new PKCS8EncodedKeySpec(pkcs8.encoded()));
-      } catch (GeneralSecurityException e) {
-        none.addSuppressed(e);
-      }
+    try {
+      return KeyFactory.getInstance(algorithm(pkcs8))
+          .generatePrivate(new PKCS8EncodedKeySpec(pkcs8.encoded()));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalArgumentException("the key is damaged, or its curve is not supported", e);
     }
-    throw none;
+  }
+
+  private static String algorithm(Der pkcs8) {
+    return pkcs8.parts().stream()
+        .filter(part -> part.tag() == Der.SEQUENCE)
+        .flatMap(identifier -> identifier.parts().stream())
+        .findFirst()
+        .map(oid -> ALGORITHMS.get(HexFormat.of().formatHex(oid.encoded())))
+        .orElseThrow(() -> new IllegalArgumentException("the key type must be RSA, EC or EdDSA"));
   }
 
   private static Der curve(Der key) {

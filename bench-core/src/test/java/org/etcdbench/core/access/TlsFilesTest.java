@@ -31,11 +31,15 @@ class TlsFilesTest {
   static void makeFiles() throws Exception {
     OpenSsl.selfSigned(dir, "rsa", "-newkey", "rsa:2048");
     OpenSsl.selfSigned(dir, "ec", EC);
+    OpenSsl.selfSigned(dir, "ed", "-newkey", "ed25519");
+    OpenSsl.run(dir, "genpkey", "-algorithm", "x25519", "-out", "x25519.key");
+    OpenSsl.run(dir, "x509", "-in", "rsa.crt", "-outform", "DER", "-out", "rsa.der");
     OpenSsl.selfSigned(dir, "other", "-newkey", "rsa:2048");
     OpenSsl.run(dir, "rsa", "-in", "rsa.key", "-traditional", "-out", "rsa-pkcs1.key");
     OpenSsl.run(dir, "ec", "-in", "ec.key", "-out", "ec-sec1.key");
     OpenSsl.run(dir, "ecparam", "-name", "secp384r1", "-out", "params");
     concatenate("ec-params-sec1.key", "params", "ec-sec1.key");
+    concatenate("both.pem", "rsa-pkcs1.key", "rsa.crt");
     concatenate("bundle.crt", "rsa.crt", "ec.crt");
     OpenSsl.run(
         dir, "pkcs8", "-topk8", "-in", "rsa.key", "-passout", "pass:x", "-out", "encrypted8.key");
@@ -53,7 +57,10 @@ class TlsFilesTest {
     OpenSsl.expired(dir, "127.0.0.1");
     Files.writeString(dir.resolve("empty"), "");
     Files.writeString(dir.resolve("text"), "no PEM\n");
-    Files.write(dir.resolve("binary"), new byte[] {(byte) 0xff, (byte) 0xfe, 0, 1});
+    String pem = Files.readString(dir.resolve("rsa.crt"));
+    Files.writeString(dir.resolve("escaped.crt"), pem.replace("\n", "\\n"));
+    Files.writeString(dir.resolve("one-line.crt"), pem + pem.replace("\n", " "));
+    Files.writeString(dir.resolve("latin-1.crt"), "\u00fc\n" + pem, StandardCharsets.ISO_8859_1);
     Files.writeString(
         dir.resolve("broken.crt"),
         "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n");
@@ -80,6 +87,8 @@ class TlsFilesTest {
   @CsvSource({
     "rsa.crt, rsa.key, BEGIN PRIVATE KEY",
     "rsa.crt, rsa-pkcs1.key, BEGIN RSA PRIVATE KEY",
+    "both.pem, both.pem, BEGIN CERTIFICATE",
+    "ed.crt, ed.key, BEGIN PRIVATE KEY",
     "ec.crt, ec.key, BEGIN PRIVATE KEY",
     "ec.crt, ec-sec1.key, BEGIN EC PRIVATE KEY",
     "ec.crt, ec-params-sec1.key, BEGIN EC PARAMETERS"
@@ -103,23 +112,20 @@ class TlsFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"mark", "utf-16", "indented", "escaped", "one-line", "latin-1"})
-  void readsACertificateAsItIsCopiedAndSaved(String how) throws Exception {
-    String pem = Files.readString(dir.resolve("rsa.crt"));
+  @ValueSource(strings = {"mark", "utf-16", "indented", "comments"})
+  void readsACertificateAndKeyAsTheyAreCopiedAndSaved(String how) throws Exception {
+    String pem = Files.readString(dir.resolve("both.pem"));
     byte[] bytes =
         switch (how) {
           case "mark" -> ("\ufeff" + pem).getBytes(StandardCharsets.UTF_8);
           case "utf-16" ->
               ("\ufeff" + pem.replace("\n", "\r\n")).getBytes(StandardCharsets.UTF_16LE);
           case "indented" -> pem.indent(4).getBytes(StandardCharsets.UTF_8);
-          case "escaped" -> pem.replace("\n", "\\n").getBytes(StandardCharsets.UTF_8);
-          case "latin-1" ->
-              ("friendlyName: M\u00fcller\n" + pem).getBytes(StandardCharsets.ISO_8859_1);
-          default -> pem.replace("\n", " ").getBytes(StandardCharsets.UTF_8);
+          default -> ("name: M\u00fcller\n" + pem + "end").getBytes(StandardCharsets.UTF_8);
         };
-    Files.write(dir.resolve("copied.crt"), bytes);
+    Files.write(dir.resolve("copied.pem"), bytes);
 
-    assertThat(TlsFiles.read(authority("copied.crt")).authorities())
+    assertThat(TlsFiles.read(own("copied.pem", "copied.pem")).chain())
         .isEqualTo(TlsFiles.read(authority("rsa.crt")).authorities());
   }
 
@@ -159,7 +165,10 @@ class TlsFilesTest {
         "none.crt | no such file",
         "empty | the file is empty",
         "text | not a PEM file",
-        "binary | not a PEM file",
+        "rsa.der | not a PEM file",
+        "latin-1.crt | not a PEM file: the file is not UTF-8 text: line 1",
+        "escaped.crt | invalid PEM: the line breaks are missing",
+        "one-line.crt | invalid PEM: the line breaks are missing",
         "broken.crt | invalid PEM: ",
         "cut.crt | invalid PEM: ",
         "rsa.key | expected a certificate, but the file contains a private key",
@@ -182,6 +191,7 @@ class TlsFilesTest {
         "rsa.crt | params | the file contains no private key",
         "rsa.crt | encrypted1.key | the key is encrypted; decrypt it first",
         "rsa.crt | encrypted8.key | the key is encrypted; decrypt it first",
+        "rsa.crt | x25519.key | cannot parse the private key: the key type must be",
         "rsa.crt | other.key | the key does not match the certificate in ",
         "rsa.crt | ec.key | the key does not match the certificate in "
       })
