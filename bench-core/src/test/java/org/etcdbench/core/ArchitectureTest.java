@@ -215,7 +215,7 @@ class ArchitectureTest {
             "result",
             "result.internal",
             "time.."),
-        knows("observe.logs..", "access", "fault.internal", "result", "result.log.."));
+        knows("observe.logs..", "access", "fault.internal", "result", "result.log..", "text"));
   }
 
   private static Stream<ArchRule> diagnosisArrows() {
@@ -409,10 +409,7 @@ class ArchitectureTest {
                 "observe.logs.."),
             "com.fasterxml.jackson.."),
         only(List.of("record..", "result.."), "org.HdrHistogram.."),
-        noClasses()
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("picocli..", "org.bouncycastle.."));
+        noClasses().should().dependOnClassesThat().resideInAnyPackage("picocli.."));
   }
 
   static Stream<ArchRule> calls() {

@@ -31,7 +31,7 @@ import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.core.diagnosis.internal.EvidenceException;
 import org.etcdbench.core.diagnosis.internal.evidence.Diagnoser;
 import org.etcdbench.core.diagnosis.internal.snapshot.SnapshotReader;
-import org.etcdbench.core.internal.TextStream;
+import org.etcdbench.core.text.TextStream;
 
 /** Hands the files of directories, tar archives and zip archives to a diagnosis, unpacking none. */
 final class Bundles {

@@ -197,7 +197,7 @@ public final class Profiles {
     }
   }
 
-  /** Reads the text of a profile, in any of the usual encodings. */
+  /** Reads the text of a profile. */
   public static String text(Path file) throws ProfileException {
     try {
       return TextFile.read(file, MAX_BYTES);

@@ -1,107 +1,60 @@
 package org.etcdbench.core.text;
 
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharacterCodingException;
+import java.io.IOException;
+import java.io.PushbackInputStream;
 import java.nio.charset.Charset;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
-import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.regex.Pattern;
 
-/** Detects a text's encoding from its first bytes and decodes it. */
+/** The supported encodings: UTF-8, and UTF-16 with a byte order mark. */
 final class Encoding {
-  /** Byte-order marks, longest first, because the UTF-32LE mark starts with the UTF-16LE one. */
-  private static final List<Signature> MARKS =
-      List.of(
-          new Signature("fffe0000", "UTF-32LE"),
-          new Signature("0000feff", "UTF-32BE"),
-          new Signature("efbbbf", "UTF-8"),
-          new Signature("fffe", "UTF-16LE"),
-          new Signature("feff", "UTF-16BE"));
+  /** Reaches the signature of a tar archive. */
+  static final int PROBE_BYTES = 262;
 
-  /** Signatures of binary formats that users often supply by mistake. */
-  private static final List<Signature> BINARY_FORMATS =
-      List.of(
-          new Signature(
-              "504b0304",
-              "is a workbook or another ZIP archive, not text; save spreadsheets as CSV"),
-          new Signature(
-              "d0cf11e0",
-              "is a legacy Microsoft Office document, not text; save spreadsheets as CSV"),
-          new Signature("1f8b", "is compressed; decompress it first, for example with gunzip"),
-          new Signature("25504446", "is a PDF, not text"));
+  private static final String UTF_8_MARK = "efbbbf";
 
-  /** The length of the longest file signature. */
-  static final int MAX_SIGNATURE_BYTES = 4;
+  /** ASCII text in 16 or 32 bits per character, which would pass as UTF-8 with NULs. */
+  private static final Pattern WIDE = Pattern.compile("(?:..)*?(?:[2-7].(?:00|000000)){8}");
 
   private Encoding() {}
 
-  /** A file signature in hexadecimal, with its charset name or error message. */
-  private record Signature(String hex, String meaning) {
-    static Optional<Signature> of(byte[] bytes, List<Signature> known) {
-      String first =
-          HexFormat.of().formatHex(bytes, 0, Math.min(MAX_SIGNATURE_BYTES, bytes.length));
-      return known.stream().filter(start -> first.startsWith(start.hex())).findFirst();
-    }
-  }
-
   /**
-   * Decodes bytes in the detected encoding.
+   * Returns the charset that decodes the rest of the stream.
    *
-   * @throws NoTextException naming the binary format or the first undecodable line
+   * @param otherFormats patterns of the first bytes in hexadecimal, and the message for each
+   * @throws NoTextException for one of these formats, or an unsupported encoding
    */
-  static String decode(byte[] bytes) throws NoTextException {
-    Optional<Signature> foreign = Signature.of(bytes, BINARY_FORMATS);
-    if (foreign.isPresent()) {
-      throw new NoTextException(foreign.get().meaning());
-    }
-    Optional<Signature> mark = Signature.of(bytes, MARKS);
-    return mark.isPresent()
-        ? decode(bytes, mark.get().hex().length() / 2, Charset.forName(mark.get().meaning()))
-        : decode(bytes, 0, unmarked(bytes));
-  }
-
-  /** Returns whether the first bytes are consistent with UTF-8 without a byte-order mark. */
-  static boolean isPlain(byte[] first) {
-    return Signature.of(first, BINARY_FORMATS).isEmpty()
-        && Signature.of(first, MARKS).isEmpty()
-        && unmarked(first).equals(StandardCharsets.UTF_8);
-  }
-
-  /** Detects unmarked UTF-16 by a zero byte, assuming the first character is below U+0100. */
-  private static Charset unmarked(byte[] bytes) {
-    if (bytes.length % 2 != 0 || bytes.length == 0 || (bytes[0] == 0) == (bytes[1] == 0)) {
-      return StandardCharsets.UTF_8;
-    }
-    return bytes[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE;
-  }
-
-  private static String decode(byte[] bytes, int start, Charset charset) throws NoTextException {
-    ByteBuffer in = ByteBuffer.wrap(bytes, start, bytes.length - start);
-    CharsetDecoder decoder = charset.newDecoder();
-    CharBuffer out = CharBuffer.allocate(bytes.length - start);
-    CoderResult result = decoder.decode(in, out, true);
-    out.flip();
-    try {
-      if (result.isError()) {
-        result.throwException();
+  static Charset of(PushbackInputStream in, Map<String, String> otherFormats) throws IOException {
+    String start = start(in);
+    for (Map.Entry<String, String> format : otherFormats.entrySet()) {
+      if (start.matches(format.getKey() + ".*")) {
+        throw new NoTextException(format.getValue());
       }
-    } catch (CharacterCodingException e) {
-      long line = out.chars().filter(c -> c == '\n').count() + 1;
+    }
+    // the mark of UTF-32LE begins with that of UTF-16LE
+    if (start.startsWith("fffe0000") || start.startsWith("0000feff")) {
+      throw new NoTextException("is UTF-32 text; save it as UTF-8");
+    }
+    if (start.startsWith("fffe") || start.startsWith("feff")) {
+      return StandardCharsets.UTF_16;
+    }
+    if (WIDE.matcher(start).lookingAt()) {
       throw new NoTextException(
-          "is not "
-              + charset
-              + " text: line "
-              + line
-              + " contains a character in a different encoding; save it as UTF-8");
+          "is UTF-16 or UTF-32 text without a byte order mark; save it as UTF-8");
     }
-    String text = out.toString();
-    if (text.indexOf('\0') >= 0) {
-      throw new NoTextException("is not text: it contains NUL bytes");
+    // Java consumes the mark of UTF-16, but not that of UTF-8
+    if (start.startsWith(UTF_8_MARK)) {
+      in.skipNBytes(UTF_8_MARK.length() / 2);
     }
-    return text;
+    return StandardCharsets.UTF_8;
+  }
+
+  /** Returns the first bytes in hexadecimal, without consuming them. */
+  static String start(PushbackInputStream in) throws IOException {
+    byte[] first = in.readNBytes(PROBE_BYTES);
+    in.unread(first);
+    return HexFormat.of().formatHex(first);
   }
 }

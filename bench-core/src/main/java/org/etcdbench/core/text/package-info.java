@@ -1,6 +1,6 @@
 /**
- * The single entry point for reading user-supplied text files: profiles, tables, certificates and
- * passwords. Handles the encodings and line endings that editors and spreadsheets produce.
+ * The single entry point for reading user-supplied text files: profiles, tables, logs, certificates
+ * and passwords. Handles the encodings and line endings that editors produce.
  *
  * <p>Must not interpret the content of these files.
  *

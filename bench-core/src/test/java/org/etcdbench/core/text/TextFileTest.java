@@ -3,6 +3,7 @@ package org.etcdbench.core.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +27,7 @@ class TextFileTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
   void readsEachEncodingThatBeginsWithItsMark(String encoding) throws IOException {
     byte[] bytes = ("\ufeff" + TEXT).getBytes(Charset.forName(encoding));
 
@@ -34,11 +35,22 @@ class TextFileTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-  void readsTextWithoutAMark(String encoding) throws IOException {
-    byte[] bytes = ("members: 5 # " + TEXT).getBytes(Charset.forName(encoding));
+  @CsvSource({
+    "UTF-16LE, without a byte order mark",
+    "UTF-16BE, without a byte order mark",
+    "UTF-32LE, without a byte order mark",
+    "UTF-32BE, without a byte order mark",
+    "X-UTF-32LE-BOM, is UTF-32 text",
+    "X-UTF-32BE-BOM, is UTF-32 text"
+  })
+  void refusesOtherEncodingsInFilesAndStreams(String encoding, String cause) throws IOException {
+    byte[] bytes = TEXT.getBytes(Charset.forName(encoding));
+    Path file = file(bytes);
 
-    assertThat(TextFile.read(file(bytes), ENOUGH)).isEqualTo("members: 5 # " + TEXT);
+    assertThatThrownBy(() -> TextFile.read(file, ENOUGH)).hasMessageContaining(cause);
+    assertThatThrownBy(() -> TextFile.open(file, ENOUGH)).hasMessageContaining(cause);
+    assertThatThrownBy(() -> TextStream.open(new ByteArrayInputStream(bytes)))
+        .hasMessageContaining(cause);
   }
 
   @ParameterizedTest
@@ -78,7 +90,7 @@ class TextFileTest {
     "1f8b0800, is compressed",
     "255044462d312e37, is a PDF",
     "d0cf11e0a1b11ae1, is a legacy Microsoft Office document",
-    "610062006300000000, is not text: it contains NUL bytes",
+    "610062006300, contains NUL bytes",
   })
   void identifiesBinaryFiles(String hex, String what) throws IOException {
     Path file = file(HexFormat.of().parseHex(hex));

@@ -5,7 +5,6 @@ import com.google.common.collect.SetMultimap;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UnsupportedEncodingException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.HashMap;
@@ -19,9 +18,10 @@ import java.util.regex.Pattern;
 import java.util.zip.ZipException;
 import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.internal.BoundedLines;
-import org.etcdbench.core.internal.TextStream;
 import org.etcdbench.core.observe.logs.internal.LogQuotes;
 import org.etcdbench.core.result.log.LogSource;
+import org.etcdbench.core.text.NoTextException;
+import org.etcdbench.core.text.TextStream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the etcd entries of one input, and counts unrecognized lines. */
@@ -101,7 +101,7 @@ final class LogReader {
       for (String line = text.next(); line != null; line = text.next()) {
         read(line);
       }
-    } catch (UnsupportedEncodingException e) {
+    } catch (NoTextException e) {
       throw new LogException(source, String.valueOf(e.getMessage()));
     } catch (EOFException | ZipException e) {
       failure = "the gzip data is truncated or damaged after line " + number;
@@ -183,7 +183,10 @@ final class LogReader {
             + " read); pass the log of an etcd member, with one entry per line";
   }
 
-  /** Strips colors, indentation and byte order marks, and normalizes curly quotes and spaces. */
+  /**
+   * Strips colors, indentation and the byte order marks of concatenated files, and normalizes curly
+   * quotes and spaces.
+   */
   private static String cleaned(String line) {
     String plain = line.indexOf('\u001b') < 0 ? line : COLOR.matcher(line).replaceAll("");
     if (plain.contains("{\u201c")) {

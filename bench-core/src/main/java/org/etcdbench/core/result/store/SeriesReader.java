@@ -2,7 +2,6 @@ package org.etcdbench.core.result.store;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UnsupportedEncodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -15,10 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.etcdbench.core.internal.BoundedLines;
-import org.etcdbench.core.internal.TextStream;
 import org.etcdbench.core.result.SeriesColumn;
 import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.core.result.SeriesPoint;
+import org.etcdbench.core.text.NoTextException;
+import org.etcdbench.core.text.TextStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +31,6 @@ final class SeriesReader {
   private static final Pattern CELL =
       Pattern.compile("(?:^|(?<=,))(?:\"((?:[^\"]|\"\")*)\"|([^,\"]*))(?=,|$)");
 
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
-
   /** Replaces bytes that cannot be decoded. */
   private static final char UNDECODABLE = '\uFFFD';
 
@@ -42,7 +40,7 @@ final class SeriesReader {
 
   private SeriesReader(Path file, String firstLine) throws ResultFormatException {
     this.file = file;
-    this.header = cells(firstLine.startsWith(BYTE_ORDER_MARK) ? firstLine.substring(1) : firstLine);
+    this.header = cells(firstLine);
     for (String column : SeriesLog.FIRST) {
       if (!header.contains(column)) {
         String hint = firstLine.contains(column) ? "; separate the names with commas only" : "";
@@ -124,8 +122,8 @@ final class SeriesReader {
   private static BoundedLines lines(Path file, InputStream bytes) throws IOException {
     try {
       return new BoundedLines(TextStream.open(bytes));
-    } catch (UnsupportedEncodingException e) {
-      throw new ResultFormatException(file, "is a workbook or an archive, not CSV text", e);
+    } catch (NoTextException e) {
+      throw new ResultFormatException(file, IoErrors.reason(e), e);
     } catch (IOException e) {
       throw IoErrors.describe("read", file, e);
     }

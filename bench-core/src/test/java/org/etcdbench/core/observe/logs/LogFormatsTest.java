@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -116,10 +117,19 @@ class LogFormatsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-16", "UTF-16LE", "UTF-16BE", "x-UTF-16LE-BOM"})
-  void readsUtf16(String charset) throws Exception {
+  @ValueSource(strings = {"UTF-16", "x-UTF-16LE-BOM"})
+  void readsUtf16WithAByteOrderMark(String charset) throws Exception {
     assertThat(Lines.analyze(JSON.getBytes(Charset.forName(charset))))
         .isEqualTo(Lines.analyze(JSON));
+  }
+
+  @Test
+  void readsALogWithRunsOfNulsAndAnInvalidByte() throws Exception {
+    String log = "\0".repeat(99) + JSON + "\n\u00ff\n" + "\0".repeat(4096) + JSON;
+
+    LogAnalysis logs = Lines.analyze(log.getBytes(StandardCharsets.ISO_8859_1));
+
+    assertThat(logs.count(LogCount.SLOW_APPLIES)).isEqualTo(2);
   }
 
   @Test

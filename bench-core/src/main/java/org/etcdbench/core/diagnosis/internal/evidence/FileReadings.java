@@ -9,7 +9,6 @@ import java.io.EOFException;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UnsupportedEncodingException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -24,12 +23,13 @@ import org.etcdbench.core.diagnosis.internal.EvidenceException;
 import org.etcdbench.core.diagnosis.internal.Snapshot;
 import org.etcdbench.core.diagnosis.internal.snapshot.SnapshotReader;
 import org.etcdbench.core.internal.BoundedLines;
-import org.etcdbench.core.internal.TextStream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.internal.bolt.BoltFile;
 import org.etcdbench.core.internal.bolt.DamagedFileException;
 import org.etcdbench.core.observe.logs.LogException;
+import org.etcdbench.core.text.NoTextException;
+import org.etcdbench.core.text.TextStream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads files, and keeps track of which had evidence, which had none and which were unreadable. */
@@ -148,7 +148,7 @@ final class FileReadings {
       try {
         text = readLines(in, file);
         problem = Optional.empty();
-      } catch (UnsupportedEncodingException e) {
+      } catch (NoTextException e) {
         problem = Optional.of(String.valueOf(e.getMessage()));
       } catch (IOException e) {
         if (named && !(e instanceof EOFException || e instanceof ZipException)) {
