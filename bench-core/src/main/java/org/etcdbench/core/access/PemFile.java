@@ -136,7 +136,7 @@ final class PemFile {
           file,
           text.contains(ENCODED_BEGIN)
               ? "the file is base64-encoded PEM, as stored in a Kubernetes Secret; decode it first, for example with base64 -d"
-              : "not a PEM file",
+              : "not a PEM file: no line starts with -----BEGIN",
           null);
     }
     return blocks;
