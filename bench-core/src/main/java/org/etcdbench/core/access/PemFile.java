@@ -27,7 +27,11 @@ final class PemFile {
   /** About five times the size of a system CA bundle. */
   private static final int MAX_BYTES = 1 << 20;
 
-  private static final Pattern BEGIN = Pattern.compile("(?m)^-----BEGIN ([A-Z0-9 ]+)-----");
+  /**
+   * A marker starts a line, or follows another if a concatenated file lacks its last line break.
+   */
+  private static final Pattern BEGIN =
+      Pattern.compile("(?m)(?:^|(?<=-----))-----BEGIN ([A-Z0-9 ]+)-----");
 
   /** The start of {@code -----BEGIN} in base64. */
   private static final String ENCODED_BEGIN = "LS0tLS1CRUdJTi";

@@ -112,7 +112,7 @@ class TlsFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"mark", "utf-16", "indented", "comments"})
+  @ValueSource(strings = {"mark", "utf-16", "indented", "joined", "comments"})
   void readsACertificateAndKeyAsTheyAreCopiedAndSaved(String how) throws Exception {
     String pem = Files.readString(dir.resolve("both.pem"));
     byte[] bytes =
@@ -121,6 +121,7 @@ class TlsFilesTest {
           case "utf-16" ->
               ("\ufeff" + pem.replace("\n", "\r\n")).getBytes(StandardCharsets.UTF_16LE);
           case "indented" -> pem.indent(4).getBytes(StandardCharsets.UTF_8);
+          case "joined" -> pem.replace("-\n-", "--").getBytes(StandardCharsets.UTF_8);
           default -> ("name: M\u00fcller\n" + pem + "end").getBytes(StandardCharsets.UTF_8);
         };
     Files.write(dir.resolve("copied.pem"), bytes);
