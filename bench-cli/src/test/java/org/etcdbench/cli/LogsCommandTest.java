@@ -123,7 +123,11 @@ class LogsCommandTest {
         .endsWith(ExitCode.OK);
 
     Scenario list =
-        Profiles.read(profile, List.of(), MemberNames.ours()).scenarios().get(0).kinds().get(0);
+        Profiles.parse(profile.toString(), Profiles.text(profile), List.of(), MemberNames.ours())
+            .scenarios()
+            .get(0)
+            .kinds()
+            .get(0);
     assertThat(Files.readString(profile)).doesNotContain("registry", "replicasets", "192.0.2.7");
     assertThat(list.listed()).contains(2849);
     assertThat(2849L * (list.data().keySizeBytes() + list.data().valueSizeBytes()))

@@ -186,7 +186,11 @@ class ReaderPropertiesTest {
     for (int i = 0; i < 10 * MUTATIONS; i++) {
       Path input = write(PROFILE, random);
       try {
-        assertThat(Profiles.read(input, List.of(), MemberNames.ours()).scenarios()).isNotEmpty();
+        assertThat(
+                Profiles.parse(
+                        input.toString(), Profiles.text(input), List.of(), MemberNames.ours())
+                    .scenarios())
+            .isNotEmpty();
         accepted++;
       } catch (ProfileException e) {
         assertThat(e.getMessage()).contains("input");

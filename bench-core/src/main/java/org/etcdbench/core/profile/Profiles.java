@@ -24,17 +24,6 @@ public final class Profiles {
   private Profiles() {}
 
   /**
-   * Reads a profile file and applies the overrides in order.
-   *
-   * @param names the member names allowed as targets
-   * @throws ProfileException listing all problems in the file and overrides
-   */
-  public static Plan read(Path file, List<ProfileOverride> overrides, MemberNames names)
-      throws ProfileException {
-    return parse(file.toString(), text(file), overrides, names);
-  }
-
-  /**
    * Parses profile text and applies the overrides in order.
    *
    * @param fileName used in messages and, without its extension, as the default plan name

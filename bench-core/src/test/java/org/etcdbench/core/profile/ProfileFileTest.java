@@ -22,7 +22,7 @@ class ProfileFileTest {
     String text = "# größer\nname: nightly\nscenarios: [{operation: put}]\n";
     Files.writeString(file, text);
 
-    assertThat(Profiles.read(file, List.of(), MemberNames.ours()).source().text()).isEqualTo(text);
+    assertThat(TestProfiles.read(file, List.of()).source().text()).isEqualTo(text);
   }
 
   @Test
@@ -52,13 +52,13 @@ class ProfileFileTest {
     Path file = dir.resolve("file");
     Files.writeString(file, "");
 
-    assertThatThrownBy(() -> Profiles.read(file.resolve("p.yaml"), List.of(), MemberNames.ours()))
+    assertThatThrownBy(() -> TestProfiles.read(file.resolve("p.yaml"), List.of()))
         .isInstanceOf(ProfileException.class)
         .hasMessageStartingWith(file.resolve("p.yaml") + ": cannot be read: ");
   }
 
   private static void refused(Path file, String what) {
-    assertThatThrownBy(() -> Profiles.read(file, List.of(), MemberNames.ours()))
+    assertThatThrownBy(() -> TestProfiles.read(file, List.of()))
         .isInstanceOf(ProfileException.class)
         .hasMessage(file + ": " + what);
   }

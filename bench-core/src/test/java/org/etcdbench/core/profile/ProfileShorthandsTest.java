@@ -19,10 +19,8 @@ class ProfileShorthandsTest {
   @TempDir Path directory;
 
   private Plan read(String text) throws IOException, ProfileException {
-    return Profiles.read(
-        Files.writeString(directory.resolve("p.yaml"), text.replace('~', '\n')),
-        List.of(),
-        MemberNames.ours());
+    return TestProfiles.read(
+        Files.writeString(directory.resolve("p.yaml"), text.replace('~', '\n')), List.of());
   }
 
   @ParameterizedTest

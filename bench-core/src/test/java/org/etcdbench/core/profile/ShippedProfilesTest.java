@@ -32,7 +32,7 @@ class ShippedProfilesTest {
   @ParameterizedTest
   @MethodSource("shipped")
   void areValid(Path file) throws ProfileException {
-    Plan plan = Profiles.read(file, List.of(), MemberNames.ours());
+    Plan plan = TestProfiles.read(file, List.of());
 
     assertThat(file.getFileName()).hasToString(plan.source().name() + ".yaml");
   }
@@ -68,7 +68,7 @@ class ShippedProfilesTest {
 
   @Test
   void quickHoldsTheSevenRows() throws ProfileException {
-    Plan plan = Profiles.read(ROOT.resolve("profiles/quick.yaml"), List.of(), MemberNames.ours());
+    Plan plan = TestProfiles.read(ROOT.resolve("profiles/quick.yaml"), List.of());
 
     assertThat(plan.scenarios()).extracting(Scenario::id).containsExactlyElementsOf(rows(1000));
     assertThat(plan.runs()).isEqualTo(3);
@@ -86,10 +86,8 @@ class ShippedProfilesTest {
   void quickKeepsTheLongerOfTwoTestsThatAnOverrideMakesEqual(String override, long firstMs)
       throws ProfileException {
     Plan plan =
-        Profiles.read(
-            ROOT.resolve("profiles/quick.yaml"),
-            List.of(ProfileOverride.parse(override)),
-            MemberNames.ours());
+        TestProfiles.read(
+            ROOT.resolve("profiles/quick.yaml"), List.of(ProfileOverride.parse(override)));
 
     assertThat(plan.scenarios())
         .extracting(Scenario::id)
@@ -101,10 +99,9 @@ class ShippedProfilesTest {
   @Test
   void quickCanBeMeasuredByRequests() throws ProfileException {
     Plan plan =
-        Profiles.read(
+        TestProfiles.read(
             ROOT.resolve("profiles/quick.yaml"),
-            List.of(ProfileOverride.parse("measurement.requests=10000")),
-            MemberNames.ours());
+            List.of(ProfileOverride.parse("measurement.requests=10000")));
 
     assertThat(plan.scenarios())
         .extracting(test -> test.measurement().length())
@@ -114,8 +111,7 @@ class ShippedProfilesTest {
 
   @Test
   void clusterSizeHoldsTheSevenRows() throws ProfileException {
-    Plan plan =
-        Profiles.read(ROOT.resolve("profiles/cluster-size.yaml"), List.of(), MemberNames.ours());
+    Plan plan = TestProfiles.read(ROOT.resolve("profiles/cluster-size.yaml"), List.of());
 
     assertThat(plan.scenarios()).extracting(Scenario::id).containsExactlyElementsOf(rows(10_000));
     assertThat(plan.runs()).isEqualTo(8);
@@ -129,8 +125,7 @@ class ShippedProfilesTest {
 
   @Test
   void openLoadSweepsRatesInLessThanFiveMinutes() throws ProfileException {
-    Plan plan =
-        Profiles.read(ROOT.resolve("profiles/open-load.yaml"), List.of(), MemberNames.ours());
+    Plan plan = TestProfiles.read(ROOT.resolve("profiles/open-load.yaml"), List.of());
 
     assertThat(plan.scenarios())
         .extracting(Scenario::id)

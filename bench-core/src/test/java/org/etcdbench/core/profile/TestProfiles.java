@@ -2,6 +2,7 @@ package org.etcdbench.core.profile;
 
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.etcdbench.core.run.Plan;
@@ -27,5 +28,9 @@ final class TestProfiles {
 
   static List<ProfileOverride> overrides(String... arguments) {
     return Stream.of(arguments).map(ProfileOverride::parse).toList();
+  }
+
+  static Plan read(Path file, List<ProfileOverride> overrides) throws ProfileException {
+    return Profiles.parse(file.toString(), Profiles.text(file), overrides, MemberNames.ours());
   }
 }
