@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.etcdbench.core.diagnosis.internal.evidence.Diagnoser;
 import org.etcdbench.core.diagnosis.internal.evidence.EvidenceFormat;
+import org.etcdbench.core.internal.ShellWords;
 import org.etcdbench.core.result.store.ResultStore;
-import org.etcdbench.report.summary.ResultCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
@@ -36,7 +36,7 @@ final class DiagnoseHint {
                   + " in it, run: "
                   + program
                   + " diagnose "
-                  + ResultCommand.quoted(file));
+                  + ShellWords.quoted(file));
         }
       }
     }

@@ -21,13 +21,13 @@ import org.etcdbench.cli.internal.help.Usage;
 import org.etcdbench.cli.options.ClientUrls;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.cli.options.ShippedProfiles;
+import org.etcdbench.core.internal.ShellWords;
 import org.etcdbench.core.profile.ProfileException;
 import org.etcdbench.core.profile.ProfileOverride;
 import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.text.TextFile;
 import org.etcdbench.core.workers.Crew;
-import org.etcdbench.report.summary.ResultCommand;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -246,6 +246,6 @@ final class WorkersCommand implements Runnable {
         name,
         nodes,
         cpus,
-        words.map(ResultCommand::quoted).collect(Collectors.joining(" ")));
+        words.map(ShellWords::quoted).collect(Collectors.joining(" ")));
   }
 }

@@ -12,6 +12,7 @@ import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.cli.console.internal.DocumentPrinter;
 import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.internal.PprofKind;
+import org.etcdbench.core.internal.ShellWords;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.ComparedKey;
@@ -28,7 +29,6 @@ import org.etcdbench.report.internal.view.summary.SummaryView;
 import org.etcdbench.report.internal.view.summary.TuningView;
 import org.etcdbench.report.summary.CapacityChange;
 import org.etcdbench.report.summary.DisturbAnswer;
-import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.Targets;
 import org.etcdbench.report.summary.internal.run.Title;
@@ -175,9 +175,9 @@ public final class SummaryOutput {
     }
     out.println(
         "Details: "
-            + ResultCommand.quoted(screen.program())
+            + ShellWords.quoted(screen.program())
             + " report --full "
-            + ResultCommand.quoted(directory.toString())
+            + ShellWords.quoted(directory.toString())
             + (notes == 0 ? "" : "  (" + Units.count(notes, "note") + ")"));
     out.flush();
   }

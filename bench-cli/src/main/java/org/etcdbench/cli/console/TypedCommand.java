@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.report.summary.ResultCommand;
+import org.etcdbench.core.internal.ShellWords;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
@@ -40,7 +40,7 @@ public final class TypedCommand {
 
   private static String text(String program, List<String> words) {
     return Stream.concat(Stream.of(program), words.stream())
-        .map(ResultCommand::quoted)
+        .map(ShellWords::quoted)
         .collect(Collectors.joining(" "));
   }
 }

@@ -24,6 +24,7 @@ import org.etcdbench.cli.options.SloOption;
 import org.etcdbench.cli.results.GateCommand;
 import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.internal.ShellWords;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.MemberCpus;
@@ -43,7 +44,6 @@ import org.etcdbench.report.internal.view.summary.SideBySideView;
 import org.etcdbench.report.stats.LogEstimate;
 import org.etcdbench.report.stats.internal.RankLimit;
 import org.etcdbench.report.summary.GateAnswer;
-import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.Targets;
 import org.etcdbench.report.summary.internal.status.ReliableResult;
@@ -280,9 +280,9 @@ final class InterleavedRun {
       boolean gate = sideBySide && directories.size() == 2;
       out.println(
           "Details: "
-              + ResultCommand.quoted(surroundings.screen().program())
+              + ShellWords.quoted(surroundings.screen().program())
               + (gate ? " gate --full --baseline " : " compare --full --ignore-fingerprint ")
-              + directories.stream().map(ResultCommand::quoted).collect(Collectors.joining(" ")));
+              + directories.stream().map(ShellWords::quoted).collect(Collectors.joining(" ")));
     }
     out.flush();
   }

@@ -33,6 +33,7 @@ import org.etcdbench.cli.options.Options;
 import org.etcdbench.cli.options.ShippedProfiles;
 import org.etcdbench.cli.options.SloOption;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.internal.ShellWords;
 import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.RunGoal;
@@ -41,7 +42,6 @@ import org.etcdbench.core.run.internal.disturb.ScriptKind;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.report.format.KeptResultJson;
-import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.Summary;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -410,9 +410,9 @@ public final class RunCommand implements Callable<Integer> {
         saved ->
             err.println(
                 label
-                    + ResultCommand.quoted(surroundings.screen().program())
+                    + ShellWords.quoted(surroundings.screen().program())
                     + " report --format jmh-table "
-                    + ResultCommand.quoted(saved.toString())));
+                    + ShellWords.quoted(saved.toString())));
   }
 
   static int code(BenchResult result) {

@@ -22,12 +22,12 @@ import org.etcdbench.core.capture.Capture;
 import org.etcdbench.core.capture.CaptureSettings;
 import org.etcdbench.core.capture.Captured;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.internal.ShellWords;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.observe.metrics.internal.match.ForeignPageException;
 import org.etcdbench.core.run.ObserveSettings;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.report.format.internal.export.OutputKind;
-import org.etcdbench.report.summary.ResultCommand;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -179,7 +179,7 @@ public final class CaptureCommand implements Callable<Integer> {
           "profile written to "
               + file
               + "; preview it with: etcd-bench run "
-              + ResultCommand.quoted(file.toString())
+              + ShellWords.quoted(file.toString())
               + " --dry-run");
     } else {
       print(OutputKind.CAPTURED_PROFILE.toSave(profile));

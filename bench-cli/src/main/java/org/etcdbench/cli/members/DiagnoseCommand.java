@@ -36,12 +36,12 @@ import org.etcdbench.core.diagnosis.internal.EvidenceException;
 import org.etcdbench.core.diagnosis.internal.Snapshot;
 import org.etcdbench.core.diagnosis.internal.evidence.Diagnoser;
 import org.etcdbench.core.diagnosis.internal.snapshot.SnapshotReader;
+import org.etcdbench.core.internal.ShellWords;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.report.format.internal.export.DiagnosisJson;
 import org.etcdbench.report.format.internal.export.OutputKind;
 import org.etcdbench.report.format.internal.export.SnapshotProfile;
 import org.etcdbench.report.internal.view.diagnosis.DiagnosisView;
-import org.etcdbench.report.summary.ResultCommand;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -213,9 +213,9 @@ public final class DiagnoseCommand implements Callable<Integer> {
     side.replace(PROFILE, file, OutputKind.SNAPSHOT_PROFILE, out -> out.append(shaped.text()));
     if (side.code(ExitCode.OK) == ExitCode.OK) {
       String command =
-          ResultCommand.quoted(surroundings.screen().program())
+          ShellWords.quoted(surroundings.screen().program())
               + " disturb "
-              + ResultCommand.quoted(file.toString());
+              + ShellWords.quoted(file.toString());
       CommandOutput.progress(spec, "Rehearse growing from 3 to 7 members: " + command);
       shaped
           .optionsAfterShrinking()

@@ -33,11 +33,11 @@ import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.cluster.ssh.SshClusters;
 import org.etcdbench.core.cluster.ssh.SshSettings;
 import org.etcdbench.core.cluster.ssh.StandingHosts;
+import org.etcdbench.core.internal.ShellWords;
 import org.etcdbench.core.result.HostSetup;
 import org.etcdbench.core.scenario.MemberMachine;
 import org.etcdbench.report.operator.OperatorFormat;
 import org.etcdbench.report.operator.OperatorTables;
-import org.etcdbench.report.summary.ResultCommand;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -281,7 +281,7 @@ public final class UpCommand implements Callable<Integer> {
     StringBuilder options = new StringBuilder();
     access.forEach(
         (option, value) ->
-            options.append(" --").append(option).append(' ').append(ResultCommand.quoted(value)));
+            options.append(" --").append(option).append(' ').append(ShellWords.quoted(value)));
     return List.of(
         "To use it:",
         "  " + launcher() + " cluster status" + nameOption(),
@@ -300,7 +300,7 @@ public final class UpCommand implements Callable<Integer> {
     Path home = surroundings.home().toAbsolutePath().normalize();
     return home.equals(Path.of("").toAbsolutePath())
         ? "./etcd-bench"
-        : ResultCommand.quoted(home.resolve("etcd-bench").toString());
+        : ShellWords.quoted(home.resolve("etcd-bench").toString());
   }
 
   private int runInForeground(

@@ -23,6 +23,7 @@ import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.cli.options.ResultFolder;
+import org.etcdbench.core.internal.ShellWords;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Invocation.Argument;
 import org.etcdbench.core.result.store.ResultStore;
@@ -40,7 +41,6 @@ import org.etcdbench.report.imported.ImportedResult;
 import org.etcdbench.report.imported.Importer;
 import org.etcdbench.report.imported.internal.UnknownWord;
 import org.etcdbench.report.internal.view.run.OmissionView;
-import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.Summary;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -222,9 +222,9 @@ public final class ImportCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     out.println(
         "Compare: "
-            + ResultCommand.quoted(surroundings.screen().program())
+            + ShellWords.quoted(surroundings.screen().program())
             + " compare --by variant "
-            + ResultCommand.quoted(directory.toString()));
+            + ShellWords.quoted(directory.toString()));
     out.flush();
   }
 

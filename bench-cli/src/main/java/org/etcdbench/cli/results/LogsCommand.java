@@ -19,6 +19,7 @@ import org.etcdbench.cli.internal.help.Usage;
 import org.etcdbench.cli.internal.help.Usage.Exit;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.cli.options.JsonOption;
+import org.etcdbench.core.internal.ShellWords;
 import org.etcdbench.core.observe.logs.LogAnalyzer;
 import org.etcdbench.core.observe.logs.LogException;
 import org.etcdbench.core.result.log.LogAnalysis;
@@ -26,7 +27,6 @@ import org.etcdbench.report.format.LogJson;
 import org.etcdbench.report.format.LogProfile;
 import org.etcdbench.report.format.internal.export.OutputKind;
 import org.etcdbench.report.internal.view.logs.LogView;
-import org.etcdbench.report.summary.ResultCommand;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -149,7 +149,7 @@ public final class LogsCommand implements Callable<Integer> {
           "Reproduce on a test cluster: "
               + surroundings.screen().program()
               + " run "
-              + ResultCommand.quoted(profile.toString()));
+              + ShellWords.quoted(profile.toString()));
     }
     return side.code(ExitCode.OK);
   }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.cli.options.ResultFolder;
+import org.etcdbench.core.internal.ShellWords;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.ProfileException;
 import org.etcdbench.core.profile.Profiles;
@@ -18,7 +19,6 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.text.BuiltInProfiles;
 import org.etcdbench.report.summary.HeadlineChange;
-import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.Summary;
 
 /** Suggests the commands that show whether the cluster size explains an imported change. */
@@ -45,7 +45,7 @@ final class SizeAdvice {
         .filter(change -> change.scenario().load() instanceof ClosedLoad)
         .flatMap(change -> of(change, imported).stream())
         .findFirst()
-        .map(advice -> advice.lines(directory, ResultCommand.quoted(program)))
+        .map(advice -> advice.lines(directory, ShellWords.quoted(program)))
         .orElse(List.of());
   }
 
@@ -62,7 +62,7 @@ final class SizeAdvice {
     String compare =
         program
             + " compare "
-            + ResultCommand.quoted(directory.toString())
+            + ShellWords.quoted(directory.toString())
             + " "
             + Path.of(ResultFolder.DEFAULT, LatestLink.NAME);
     return List.of(

@@ -2,12 +2,10 @@ package org.etcdbench.core.access;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
+import org.etcdbench.core.internal.ShellWords;
 
 /** Explains which permission a user lacks, with the etcdctl commands that grant it. */
 public final class Grants {
-  private static final Pattern PLAIN_WORD = Pattern.compile("[\\w./:@-]+");
-
   private Grants() {}
 
   /** Explains how to grant access to the keys under a prefix, one command per line. */
@@ -35,7 +33,7 @@ public final class Grants {
     List<String> commands = new ArrayList<>();
     access
         .userName()
-        .map(Grants::quoted)
+        .map(ShellWords::quoted)
         .ifPresent(
             name -> {
               if (access.user().isEmpty()) {
@@ -44,9 +42,5 @@ public final class Grants {
               commands.add("etcdctl user grant-role " + name + " " + role);
             });
     return commands;
-  }
-
-  private static String quoted(String word) {
-    return PLAIN_WORD.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

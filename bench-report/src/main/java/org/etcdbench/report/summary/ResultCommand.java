@@ -1,11 +1,12 @@
 package org.etcdbench.report.summary;
 
+import static org.etcdbench.core.internal.ShellWords.quoted;
+
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
@@ -27,9 +28,6 @@ import org.jspecify.annotations.Nullable;
 public final class ResultCommand {
   /** The program's name in reports. The terminal replaces it with the name that was typed. */
   static final String PROGRAM = "./etcd-bench";
-
-  /** Words that a POSIX shell takes literally. */
-  private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:=,@%+-]+");
 
   /** Options that a result stores as overrides of its profile. */
   private static final String[] OVERRIDING = {
@@ -268,10 +266,5 @@ public final class ResultCommand {
       return quoted(ambiguous ? "./" + value : value);
     }
     return quoted(option) + (ambiguous ? "=" : " ") + quoted(value);
-  }
-
-  /** Quotes text as a single POSIX shell argument, if necessary. */
-  public static String quoted(String word) {
-    return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

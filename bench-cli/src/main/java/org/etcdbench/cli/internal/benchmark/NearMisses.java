@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.ShellWords;
 import org.etcdbench.report.internal.benchmark.Flag;
 import org.etcdbench.report.internal.benchmark.Subcommand;
-import org.etcdbench.report.summary.ResultCommand;
 
 /** Corrects a refused command line that has the words of etcd's {@code benchmark}. */
 public record NearMisses(String program) {
@@ -56,7 +56,7 @@ public record NearMisses(String program) {
     return meant.map(
         line ->
             Stream.concat(Stream.of(program), line.stream())
-                .map(ResultCommand::quoted)
+                .map(ShellWords::quoted)
                 .collect(Collectors.joining(" ", "Did you mean: ", "")));
   }
 

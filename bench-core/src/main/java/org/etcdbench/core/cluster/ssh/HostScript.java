@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.etcdbench.core.internal.ShellWords;
 
 /** The text that a session sends to the host's shell. */
 final class HostScript {
@@ -32,12 +33,7 @@ final class HostScript {
   static String calling(List<String> arguments) {
     return FUNCTIONS
         + arguments.stream()
-            .map(HostScript::quoted)
+            .map(ShellWords::quoted)
             .collect(Collectors.joining(" ", "main ", "; exit\n"));
-  }
-
-  /** Quotes any text as one POSIX shell word. */
-  static String quoted(String text) {
-    return "'" + text.replace("'", "'\\''") + "'";
   }
 }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.internal.ShellWords;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,7 +126,7 @@ final class SshClient {
   String login(SshHost host) {
     return Stream.of(List.of("ssh"), options(host), List.of(host.host(), "true"))
         .flatMap(List::stream)
-        .map(word -> word.matches("[\\w./:@-]+") ? word : HostScript.quoted(word))
+        .map(ShellWords::quoted)
         .collect(Collectors.joining(" "));
   }
 }

@@ -10,6 +10,7 @@ import org.etcdbench.core.diagnosis.internal.EvidenceException;
 import org.etcdbench.core.diagnosis.internal.History;
 import org.etcdbench.core.diagnosis.internal.Signal;
 import org.etcdbench.core.internal.Median;
+import org.etcdbench.core.internal.ShellWords;
 
 /** Makes sure that the queries select exactly one cluster. */
 record ClusterChoice(Prometheus server, TimeGrid grid) {
@@ -78,7 +79,7 @@ record ClusterChoice(Prometheus server, TimeGrid grid) {
   private static String options(List<LabelSelector> selectors) {
     return selectors.stream()
         .limit(MAX_MEMBERS)
-        .map(one -> "\n  --selector '" + one.of("").replace("'", "'\\''") + "'")
+        .map(one -> "\n  --selector " + ShellWords.quoted(one.of("")))
         .sorted()
         .collect(Collectors.joining());
   }

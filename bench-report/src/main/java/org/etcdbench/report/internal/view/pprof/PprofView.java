@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.PprofKind;
+import org.etcdbench.core.internal.ShellWords;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
-import org.etcdbench.report.summary.ResultCommand;
 
 /**
  * The {@code go tool pprof} commands that compare the profiles of two results.
@@ -33,7 +33,7 @@ public record PprofView(Path base, Path other) {
       return Document.of(title, List.of(new Block.Prose("No test has profiles in both results.")));
     }
     List<String> tests =
-        before.equals(after) ? List.of("*") : shared.stream().map(ResultCommand::quoted).toList();
+        before.equals(after) ? List.of("*") : shared.stream().map(ShellWords::quoted).toList();
     return Document.of(
         title,
         List.of(
@@ -59,14 +59,14 @@ public record PprofView(Path base, Path other) {
   }
 
   private Block commands(List<String> tests, PprofKind kind, String options) {
-    String merged = ResultCommand.quoted(base.resolve("all" + kind.suffix()).toString());
+    String merged = ShellWords.quoted(base.resolve("all" + kind.suffix()).toString());
     return new Block.Verbatim(
         "", DIFF.formatted(globs(base, tests, kind), merged, options, globs(other, tests, kind)));
   }
 
   private static String globs(Path profiles, List<String> tests, PprofKind kind) {
     return tests.stream()
-        .map(test -> ResultCommand.quoted(profiles.toString()) + "/" + test + "/*" + kind.suffix())
+        .map(test -> ShellWords.quoted(profiles.toString()) + "/" + test + "/*" + kind.suffix())
         .collect(Collectors.joining(" "));
   }
 }
