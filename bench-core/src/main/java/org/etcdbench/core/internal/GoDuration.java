@@ -1,19 +1,53 @@
 package org.etcdbench.core.internal;
 
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+import static org.etcdbench.core.internal.Units.NS_PER_US;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 
-/** A duration as Go writes it: {@code 1m2.5s}, {@code 152.3ms}, {@code 40µs}. */
+/**
+ * A duration as Go writes it: {@code 1m2.5s}, {@code 152.3ms}, {@code 40µs}. Each setting accepts a
+ * subset of these forms.
+ */
 public final class GoDuration {
-  /** One year. A longer value is corrupt, and could overflow a sum. */
-  private static final double MAX_NS = 365 * 86_400e9;
+  /** Go writes the micro sign; other tools use the Greek letter mu. */
+  private static final Map<String, Long> NS_PER_UNIT =
+      Map.of(
+          "h", 3_600_000_000_000L,
+          "m", 60_000_000_000L,
+          "s", 1_000_000_000L,
+          "ms", 1_000_000L,
+          "us", 1_000L,
+          "\u00b5s", 1_000L,
+          "\u03bcs", 1_000L,
+          "ns", 1L);
+
+  /** A longer value is corrupt, and could overflow a sum. */
+  private static final BigDecimal MAX_NS = BigDecimal.valueOf(Duration.ofDays(365).toNanos());
+
+  /** The time to parse a number grows with the square of its length. */
+  private static final int MAX_CHARS = 100;
 
   private GoDuration() {}
 
-  /** Parses a duration to nanoseconds; empty if the text is invalid. */
+  /** Parses a duration of at most one year to nanoseconds; empty if the text is invalid. */
   public static Optional<Long> parseNs(String text) {
+    return exactNs(text)
+        .map(ns -> ns.setScale(0, RoundingMode.HALF_UP))
+        .filter(ns -> ns.abs().compareTo(MAX_NS) <= 0)
+        .map(BigDecimal::longValue);
+  }
+
+  /** Parses a duration to nanoseconds without rounding; empty if the text is invalid. */
+  public static Optional<BigDecimal> exactNs(String text) {
     boolean negative = text.startsWith("-");
     int at = negative ? 1 : 0;
-    double ns = 0;
+    BigDecimal ns = BigDecimal.ZERO;
     do {
       int unit = at;
       while (unit < text.length() && inNumber(text.charAt(unit))) {
@@ -23,42 +57,39 @@ public final class GoDuration {
       while (end < text.length() && !inNumber(text.charAt(end))) {
         end++;
       }
-      ns += number(text, at, unit) * (text.equals("0") ? 0 : unitNs(text.substring(unit, end)));
+      Long unitNs = NS_PER_UNIT.get(text.equals("0") ? "s" : text.substring(unit, end));
+      if (unitNs == null || end > MAX_CHARS) {
+        return Optional.empty();
+      }
+      try {
+        ns = ns.add(new BigDecimal(text.substring(at, unit)).multiply(BigDecimal.valueOf(unitNs)));
+      } catch (NumberFormatException e) {
+        return Optional.empty();
+      }
       at = end;
     } while (at < text.length());
-    return ns <= MAX_NS ? Optional.of(Math.round(negative ? -ns : ns)) : Optional.empty();
+    return Optional.of(negative ? ns.negate() : ns);
   }
 
   private static boolean inNumber(char c) {
     return c == '.' || (c >= '0' && c <= '9');
   }
 
-  /** Avoids {@code Double.parseDouble}, which takes 5% of the time to analyze a log. */
-  private static double number(String text, int from, int to) {
-    double digits = 0;
-    double scale = 1;
-    int points = 0;
-    for (int i = from; i < to; i++) {
-      if (text.charAt(i) == '.') {
-        points++;
-      } else {
-        digits = digits * 10 + (text.charAt(i) - '0');
-        scale *= points == 0 ? 1 : 10;
-      }
+  /** Formats nanoseconds as Go's {@code time.Duration} does. */
+  public static String format(long ns) {
+    if (ns == 0 || ns >= NS_PER_S) {
+      Duration time = Duration.ofNanos(ns);
+      String hours = time.toHours() == 0 ? "" : time.toHours() + "h";
+      String minutes = time.toMinutes() == 0 ? "" : time.toMinutesPart() + "m";
+      return hours + minutes + scaled(time.minusMinutes(time.toMinutes()).toNanos(), 9) + "s";
     }
-    return points > 1 || points == to - from ? Double.NaN : digits / scale;
+    if (ns >= NS_PER_MS) {
+      return scaled(ns, 6) + "ms";
+    }
+    return ns >= NS_PER_US ? scaled(ns, 3) + "µs" : ns + "ns";
   }
 
-  private static double unitNs(String unit) {
-    return switch (unit) {
-      case "h" -> 3600e9;
-      case "m" -> 60e9;
-      case "s" -> 1e9;
-      case "ms" -> 1e6;
-      case "ns" -> 1;
-      // Go writes the micro sign; other tools use the Greek letter mu.
-      case "us", "\u00b5s", "\u03bcs" -> 1e3;
-      default -> Double.NaN;
-    };
+  private static String scaled(long value, int decimals) {
+    return BigDecimal.valueOf(value, decimals).stripTrailingZeros().toPlainString();
   }
 }

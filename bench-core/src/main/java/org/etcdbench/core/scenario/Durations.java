@@ -2,9 +2,8 @@ package org.etcdbench.core.scenario;
 
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import org.etcdbench.core.internal.GoDuration;
 
 /**
  * Durations as profiles and the command line write them: {@code 500ms}, {@code 2.5s}, {@code
@@ -17,7 +16,7 @@ public final class Durations {
   private static final String PART = "(?:\\d{1,9}(?:\\.\\d{1,9})?|\\.\\d{1,9})\\s?";
   private static final Pattern FORM =
       Pattern.compile(
-          "(?=[\\d.])(?:(%1$sh)\\s?)?(?:(%1$sm)\\s?)?(?:(%1$ss)\\s?)?(%1$sms)?".formatted(PART));
+          "(?=[\\d.])(?:%1$sh\\s?)?(?:%1$sm\\s?)?(?:%1$ss\\s?)?(?:%1$sms)?".formatted(PART));
 
   private Durations() {}
 
@@ -28,28 +27,19 @@ public final class Durations {
    * @throws IllegalArgumentException if the text is malformed, or finer than a millisecond
    */
   public static Duration parse(String text) {
-    Matcher matcher = FORM.matcher(text.strip());
-    if (!matcher.matches()) {
+    if (!FORM.matcher(text.strip()).matches()) {
       throw new IllegalArgumentException(
           "a duration must be a number and a unit (ms, s, m, h) like 500ms or 2s, got: '"
               + text
               + "'");
     }
     BigDecimal ms =
-        ms(matcher.group(1), Duration.ofHours(1))
-            .add(ms(matcher.group(2), Duration.ofMinutes(1)))
-            .add(ms(matcher.group(3), Duration.ofSeconds(1)))
-            .add(ms(matcher.group(4), Duration.ofMillis(1)));
+        GoDuration.exactNs(text.strip().replaceAll("\\s", "")).orElseThrow().movePointLeft(6);
     if (ms.stripTrailingZeros().scale() > 0) {
       throw new IllegalArgumentException(
           "a duration must be a whole number of milliseconds, got: '" + text + "'");
     }
     return Duration.ofMillis(ms.longValueExact());
-  }
-
-  private static BigDecimal ms(@Nullable String part, Duration unit) {
-    return new BigDecimal(part == null ? "0" : part.replaceAll("[^\\d.]", ""))
-        .multiply(BigDecimal.valueOf(unit.toMillis()));
   }
 
   /** Formats a duration in the largest exact unit, in a form that {@link #parse} accepts. */

@@ -4,8 +4,8 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.etcdbench.core.internal.GoDuration;
 
 /**
  * The simulated network delay between managed members.
@@ -30,10 +30,7 @@ public record PeerDelay(Duration roundTrip, Duration jitter) {
 
   private static final Pattern MILLIS = Pattern.compile("\\d{1,9}");
 
-  private static final Pattern FORM = Pattern.compile("(\\d{1,6}(?:\\.\\d{1,3})?)(us|ms|s)");
-  private static final BigDecimal NS_PER_US = BigDecimal.valueOf(1_000);
-  private static final BigDecimal NS_PER_MS = BigDecimal.valueOf(1_000_000);
-  private static final BigDecimal NS_PER_S = BigDecimal.valueOf(1_000_000_000);
+  private static final Pattern FORM = Pattern.compile("\\d{1,6}(?:\\.\\d{1,3})?(?:us|ms|s)");
 
   public PeerDelay {
     if (roundTrip.isNegative() || jitter.isNegative()) {
@@ -90,18 +87,11 @@ public record PeerDelay(Duration roundTrip, Duration jitter) {
    * @throws IllegalArgumentException if the text is malformed
    */
   public static Duration parseTime(String text) {
-    Matcher matcher = FORM.matcher(text);
-    if (!matcher.matches()) {
+    if (!FORM.matcher(text).matches()) {
       throw new IllegalArgumentException(
           "a delay must be a number and a unit (us, ms, s) like 1ms or 0.5ms, got: '" + text + "'");
     }
-    BigDecimal unit =
-        switch (matcher.group(2)) {
-          case "us" -> NS_PER_US;
-          case "ms" -> NS_PER_MS;
-          default -> NS_PER_S;
-        };
-    return Duration.ofNanos(new BigDecimal(matcher.group(1)).multiply(unit).longValue());
+    return Duration.ofNanos(GoDuration.parseNs(text).orElseThrow());
   }
 
   /** Formats a time in milliseconds, in a form that {@link #parseTime} accepts. */

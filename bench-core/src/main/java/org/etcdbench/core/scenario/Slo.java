@@ -1,6 +1,6 @@
 package org.etcdbench.core.scenario;
 
-import static org.etcdbench.core.internal.Units.MS_PER_S;
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
 
 import java.util.Arrays;
 import java.util.Locale;
@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.etcdbench.core.internal.GoDuration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,7 @@ public record Slo(
   private static final Pattern FORM =
       Pattern.compile(
           "(?:(?<operation>[a-z][a-z-]*)\\.)?(?<figure>qps|errors|mean|max|p\\d\\d(?:\\.9)?)\\s*(?<sign>[<>])=?"
-              + "\\s*(?<number>\\d{1,12}(?:\\.\\d{1,3})?)\\s*(?<unit>us|ms|s|%)?");
+              + "\\s*(?<number>\\d{1,12}(?:\\.\\d{1,3})?)\\s*(?<unit>us|ms|s|%|)");
 
   public Slo {
     Objects.requireNonNull(figure, "figure is null");
@@ -82,11 +83,11 @@ public record Slo(
       return this != QPS;
     }
 
-    private boolean takes(@Nullable String unit) {
+    private boolean takes(String unit) {
       return switch (this) {
-        case QPS -> unit == null;
-        case ERRORS -> "%".equals(unit);
-        default -> unit != null && !unit.equals("%");
+        case QPS -> unit.isEmpty();
+        case ERRORS -> unit.equals("%");
+        default -> !unit.isEmpty() && !unit.equals("%");
       };
     }
 
@@ -143,7 +144,9 @@ public record Slo(
     if (!figure.takes(unit) || figure.atMost() != matcher.group("sign").equals("<")) {
       throw new IllegalArgumentException(figure.label + figure.form() + ", got: " + text);
     }
-    double limit = Double.parseDouble(matcher.group("number")) * factor(unit);
+    // a rate or a percentage needs no conversion
+    double factor = GoDuration.parseNs("1" + unit).map(ns -> ns / NS_PER_MS).orElse(1.0);
+    double limit = Double.parseDouble(matcher.group("number")) * factor;
     return new Slo(
         operation(matcher.group("operation")), figure, Math.rint(limit * 1000) / 1000, test);
   }
@@ -164,14 +167,6 @@ public record Slo(
                             .collect(Collectors.joining(", "))
                         + ", got: "
                         + label));
-  }
-
-  private static double factor(@Nullable String unit) {
-    return switch (unit == null ? "" : unit) {
-      case "s" -> MS_PER_S;
-      case "us" -> 1 / MS_PER_S;
-      default -> 1;
-    };
   }
 
   /** Returns the operation that this objective applies to; empty for all operations. */

@@ -1,9 +1,9 @@
 package org.etcdbench.jmh.paired;
 
 import java.io.IOException;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.etcdbench.core.internal.GoDuration;
 
 /** The figures that another client printed. */
 record ClientOutput(double okPerSec, double meanNs, long failed) {
@@ -18,8 +18,7 @@ record ClientOutput(double okPerSec, double meanNs, long failed) {
       Pattern.compile(
           "(?m)^requests: (\\d+) total,.* (\\d+) failed, (\\d+) errored, (\\d+) timeout$");
   private static final Pattern H2LOAD_MEAN =
-      Pattern.compile("(?m)^time for request:\\s+\\S+\\s+\\S+\\s+([0-9.]+)(us|ms|s)\\s");
-  private static final Map<String, Double> NS_PER_UNIT = Map.of("us", 1e3, "ms", 1e6, "s", 1e9);
+      Pattern.compile("(?m)^time for request:\\s+\\S+\\s+\\S+\\s+([0-9.]+(?:us|ms|s))\\s");
 
   /** Parses the output of etcd's benchmark tool with {@code --precise}, for the whole run. */
   static ClientOutput ofGo(String printed) throws IOException {
@@ -43,7 +42,7 @@ record ClientOutput(double okPerSec, double meanNs, long failed) {
     Matcher mean = find(H2LOAD_MEAN, printed);
     return new ClientOutput(
         Double.parseDouble(rate.group(1)),
-        Double.parseDouble(mean.group(1)) * NS_PER_UNIT.getOrDefault(mean.group(2), Double.NaN),
+        GoDuration.parseNs(mean.group(1)).orElseThrow(),
         Long.parseLong(bad.group(2)) + Long.parseLong(bad.group(3)) + Long.parseLong(bad.group(4)));
   }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import org.etcdbench.core.internal.GoDuration;
 import org.etcdbench.core.result.HostInfo;
 import org.etcdbench.core.result.HostSetup;
 import org.etcdbench.core.result.MemberStatus;
@@ -69,7 +70,7 @@ public final class OperatorTables {
     return health.healthy()
         ? health.endpoint()
             + " is healthy: successfully committed proposal: took = "
-            + Humanized.duration(health.tookNs())
+            + GoDuration.format(health.tookNs())
         : health.endpoint() + " is unhealthy: failed to commit proposal: " + health.error();
   }
 
@@ -185,7 +186,7 @@ public final class OperatorTables {
   }
 
   private static <R> Field<R> duration(String header, String name, Function<R, @Nullable Long> ns) {
-    return Field.of(header, name, ns, Humanized::duration);
+    return Field.of(header, name, ns, GoDuration::format);
   }
 
   private static <R> Field<R> texts(

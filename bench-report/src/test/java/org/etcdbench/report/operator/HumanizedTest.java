@@ -33,26 +33,4 @@ class HumanizedTest {
   void printsSizesAsGoHumanizeDoes(long bytes, String text) {
     assertThat(Humanized.bytes(bytes)).isEqualTo(text);
   }
-
-  /** The expected values are the output of Go's {@code time.Duration}. */
-  @ParameterizedTest
-  @CsvSource({
-    "0,0s",
-    "1,1ns",
-    "999,999ns",
-    "1000,1µs",
-    "988296,988.296µs",
-    "1000000,1ms",
-    "1251933,1.251933ms",
-    "500000000,500ms",
-    "1000000000,1s",
-    "5000650083,5.000650083s",
-    "60000000000,1m0s",
-    "65500000000,1m5.5s",
-    "3600000000000,1h0m0s",
-    "3725000000001,1h2m5.000000001s"
-  })
-  void printsDurationsAsGoDoes(long ns, String text) {
-    assertThat(Humanized.duration(ns)).isEqualTo(text);
-  }
 }

@@ -3,7 +3,6 @@ package org.etcdbench.report.internal.benchmark;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 
 /** Formats numbers as Go does. */
 final class GoFormat {
@@ -11,7 +10,6 @@ final class GoFormat {
   private static final int MIN_PLAIN_EXPONENT = -4;
 
   private static final int MAX_PLAIN_EXPONENT = 5;
-  private static final long NS_PER_MINUTE = TimeUnit.MINUTES.toNanos(1);
 
   private GoFormat() {}
 
@@ -28,23 +26,5 @@ final class GoFormat {
         ? digits.toPlainString()
         : digits.movePointLeft(exponent).toPlainString()
             + String.format(Locale.ROOT, "e%+03d", exponent);
-  }
-
-  /** {@code time.Duration.String}, below one hour. */
-  static String duration(long ns) {
-    if (ns >= NS_PER_MINUTE) {
-      return ns / NS_PER_MINUTE + "m" + scaled(ns % NS_PER_MINUTE, 9) + "s";
-    }
-    if (ns == 0 || ns >= 1_000_000_000) {
-      return scaled(ns, 9) + "s";
-    }
-    if (ns >= 1_000_000) {
-      return scaled(ns, 6) + "ms";
-    }
-    return ns >= 1_000 ? scaled(ns, 3) + "µs" : ns + "ns";
-  }
-
-  private static String scaled(long value, int decimals) {
-    return BigDecimal.valueOf(value, decimals).stripTrailingZeros().toPlainString();
   }
 }

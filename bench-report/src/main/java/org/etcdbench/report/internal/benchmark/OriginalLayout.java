@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramIterationValue;
+import org.etcdbench.core.internal.GoDuration;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.IterationResult;
@@ -149,9 +150,9 @@ public record OriginalLayout(boolean precise) {
               String.join(
                   ",",
                   Long.toString(iteration.startedAt().getEpochSecond() + second),
-                  GoFormat.duration(ok.minNs()),
-                  GoFormat.duration(ok.sumNs() / Math.max(1, ok.count())),
-                  GoFormat.duration(ok.maxNs()),
+                  GoDuration.format(ok.minNs()),
+                  GoDuration.format(ok.sumNs() / Math.max(1, ok.count())),
+                  GoDuration.format(ok.maxNs()),
                   Long.toString(ok.count())))
           .append('\n');
     }
