@@ -1,5 +1,6 @@
 package org.etcdbench.core.access;
 
+import com.google.common.net.InetAddresses;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -48,7 +49,11 @@ record HostNames(List<String> dns, List<String> ips) {
       return ips.contains(host);
     }
     if (host.indexOf(':') >= 0) {
-      return ips.stream().anyMatch(ip -> Ipv6.same(ip, host));
+      // a certificate cannot name a zone, such as %eth0
+      String literal = host.replaceFirst("^\\[(.*)]$", "$1");
+      return !literal.contains("%")
+          && InetAddresses.isInetAddress(literal)
+          && ips.contains(InetAddresses.forString(literal).getHostAddress());
     }
     String name = withoutLastDot(host.toLowerCase(Locale.ROOT));
     return dns.stream().anyMatch(pattern -> matches(pattern.toLowerCase(Locale.ROOT), name));

@@ -33,6 +33,8 @@ class HostNamesTest {
     "[::1], true",
     "[0:0:0:0:0:0:0:1], true",
     "::2, false",
+    "[::1%none], false",
+    "etcd-1.example.org:2379, false",
     "'', false"
   })
   void includes(String host, boolean included) {
