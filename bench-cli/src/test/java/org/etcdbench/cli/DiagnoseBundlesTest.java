@@ -20,7 +20,6 @@ import org.etcdbench.cli.console.ExitCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DiagnoseBundlesTest {
@@ -77,17 +76,24 @@ class DiagnoseBundlesTest {
     }
   }
 
+  @Test
+  void readsATarWithoutASignature() throws IOException {
+    Path tar = Repo.root().resolve("bench-cli/src/test/resources/evidence/v7.tar.gz");
+
+    assertThat(findings(json(tar.toString()))).containsExactly(FOUND);
+  }
+
   /** GNU tar wrote these. The sparse file has 20 GiB. */
   @ParameterizedTest
-  @CsvSource({"v7, v7", "sparse-gnu, sparse", "sparse-pax, sparse"})
-  void advisesUnpackingAValidTarThatCannotBeRead(String name, String reason) throws IOException {
+  @ValueSource(strings = {"sparse-gnu", "sparse-pax"})
+  void advisesUnpackingAValidTarThatCannotBeRead(String name) throws IOException {
     Path tar = Repo.root().resolve("bench-cli/src/test/resources/evidence/" + name + ".tar.gz");
 
     JsonNode json = json(file("alarms", ALARM), tar.toString());
 
     assertThat(findings(json)).containsExactly(FOUND);
     assertThat(json.path("notChecked").findValuesAsText("how"))
-        .anyMatch(how -> how.contains(reason) && how.contains("unpack"))
+        .anyMatch(how -> how.contains("sparse") && how.contains("unpack"))
         .noneMatch(how -> how.contains("truncated"));
   }
 

@@ -155,23 +155,19 @@ final class Bundles {
   private boolean readIfArchive(String name, BufferedInputStream in, int depth)
       throws IOException, EvidenceException {
     byte[] start = peek(in);
-    boolean tar = TarArchiveInputStream.matches(start, start.length);
-    if (tar || ZipArchiveInputStream.matches(start, start.length)) {
-      try {
-        readArchive(
-            name,
-            tar ? new TarArchiveInputStream(in, StandardCharsets.UTF_8.name()) : new ZipStream(in),
-            depth);
-      } catch (EOFException | ZipException e) {
-        diagnoser.unreadable(name, DAMAGED);
-      } catch (IOException | IllegalArgumentException e) {
-        diagnoser.unreadable(name, tar && peek(in).length > 0 ? UNKNOWN_HEADER : DAMAGED);
-      }
-    } else if (isV7Tar(start)) {
-      diagnoser.unreadable(
-          name, "is a tar archive in the v7 format; unpack it, and pass the directory");
-    } else {
+    boolean tar = TarArchiveInputStream.matches(start, start.length) || isV7Tar(start);
+    if (!tar && !ZipArchiveInputStream.matches(start, start.length)) {
       return false;
+    }
+    try {
+      readArchive(
+          name,
+          tar ? new TarArchiveInputStream(in, StandardCharsets.UTF_8.name()) : new ZipStream(in),
+          depth);
+    } catch (EOFException | ZipException e) {
+      diagnoser.unreadable(name, DAMAGED);
+    } catch (IOException | IllegalArgumentException e) {
+      diagnoser.unreadable(name, tar && peek(in).length > 0 ? UNKNOWN_HEADER : DAMAGED);
     }
     return true;
   }
