@@ -1,5 +1,8 @@
 package org.etcdbench.core.result.store;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.dataformat.csv.CsvMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UnsupportedEncodingException;
@@ -13,7 +16,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.etcdbench.core.internal.BoundedLines;
 import org.etcdbench.core.internal.TextStream;
 import org.etcdbench.core.result.SeriesColumn;
@@ -27,9 +29,7 @@ import org.jspecify.annotations.Nullable;
  * does not fit in the heap.
  */
 final class SeriesReader {
-  /** Matches a quoted or unquoted CSV cell. */
-  private static final Pattern CELL =
-      Pattern.compile("(?:^|(?<=,))(?:\"((?:[^\"]|\"\")*)\"|([^,\"]*))(?=,|$)");
+  private static final ObjectReader CELLS = new CsvMapper().readerForListOf(String.class);
 
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
@@ -139,15 +139,14 @@ final class SeriesReader {
     }
   }
 
+  /** The cells of a line; none if a quote is misplaced or not closed. */
   private static List<String> cells(String line) {
-    // Fast path: few lines contain quotes.
-    return line.indexOf('"') < 0
-        ? Arrays.asList(line.split(",", -1))
-        : CELL.matcher(line)
-            .results()
-            .map(
-                cell -> cell.group(1) == null ? cell.group(2) : cell.group(1).replace("\"\"", "\""))
-            .toList();
+    try {
+      // Fast path: few lines contain quotes.
+      return line.indexOf('"') < 0 ? Arrays.asList(line.split(",", -1)) : CELLS.readValue(line);
+    } catch (JsonProcessingException e) {
+      return List.of();
+    }
   }
 
   private SeriesEntry entry(long line, String text) throws ResultFormatException {
@@ -156,6 +155,10 @@ final class SeriesReader {
           file, "line " + line + ": a character is in another encoding; save the file as UTF-8");
     }
     List<String> cells = cells(text);
+    if (cells.isEmpty()) {
+      throw new ResultFormatException(
+          file, "line " + line + ": a quote is misplaced or not closed");
+    }
     if (cells.size() != header.size()) {
       throw new ResultFormatException(
           file, "line " + line + ": expected " + header.size() + " cells, got: " + cells.size());

@@ -110,6 +110,7 @@ class SeriesReaderTest {
       delimiter = '|',
       value = {
         "2026-01-31T12:00:01Z,a,1,load      | line 3: expected 5 cells, got: 4",
+        "2026-01-31T12:00:01Z,a,1,\"load,1   | line 3: a quote is misplaced or not closed",
         "2026-01-31T12:00:01Z,a,1,load,many | line 3: ok_per_sec must be a number, got: many",
         "2026-01-31T12:00:01Z,a,1,load,NaN  | line 3: ok_per_sec must be finite, got: NaN",
         "2026-01-31T12:00:01Z,a,0,load,1    | line 3: run must be >= 1, got: 0",
