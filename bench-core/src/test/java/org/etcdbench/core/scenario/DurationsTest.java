@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -64,14 +63,8 @@ class DurationsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.5ms", "1.0005s"})
-  void refusesFractionsOfAMillisecond(String text) {
+  @ValueSource(strings = {"0.5ms", "1.0005s", "1.0000001ms", "1000000000h"})
+  void refusesFractionsOfAMillisecondAndNumbersThatWouldOverflow(String text) {
     assertThatThrownBy(() -> Durations.parse(text)).isInstanceOf(IllegalArgumentException.class);
-  }
-
-  @Test
-  void refusesNumbersThatWouldOverflow() {
-    assertThatThrownBy(() -> Durations.parse("1000000000h"))
-        .isInstanceOf(IllegalArgumentException.class);
   }
 }
