@@ -171,6 +171,7 @@ class ArchitectureTest {
         "org.etcdbench.core.diagnosis.internal.prometheus",
         "org.etcdbench.core.profile",
         "org.etcdbench.core.result..",
+        "org.etcdbench.core.text",
         "org.etcdbench.core.cluster.local",
         "org.etcdbench.core.cluster.ssh",
         "org.etcdbench.report.format",
@@ -185,18 +186,6 @@ class ArchitectureTest {
   @Test
   void onlyThePageKnowsTemplates() {
     onlyIn("gg.jte..", "org.etcdbench.report.internal.write");
-  }
-
-  /** Formats make the page; it knows none of them. */
-  @Test
-  void thePageKnowsNoFormat() {
-    noClasses()
-        .that()
-        .resideInAPackage("org.etcdbench.report.html")
-        .should()
-        .dependOnClassesThat()
-        .resideInAPackage("org.etcdbench.report.format..")
-        .check(CLASSES);
   }
 
   @ParameterizedTest

@@ -406,7 +406,8 @@ class ArchitectureTest {
                 "cluster.ssh..",
                 "diagnosis.internal.evidence",
                 "diagnosis.internal.prometheus",
-                "observe.logs.."),
+                "observe.logs..",
+                "text"),
             "com.fasterxml.jackson.."),
         only(List.of("record..", "result.."), "org.HdrHistogram.."),
         noClasses().should().dependOnClassesThat().resideInAnyPackage("picocli.."));

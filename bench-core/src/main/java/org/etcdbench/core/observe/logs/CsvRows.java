@@ -5,11 +5,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.etcdbench.core.text.CsvLine;
 
 /**
- * Extracts log lines from the rows of a CSV export. It works line by line instead of with a CSV
- * parser, because an input may have no header, or be no CSV at all.
+ * Extracts log lines from the rows of a CSV export. It parses each row separately, because an input
+ * may have no header, or be no CSV at all.
  */
 final class CsvRows {
   private static final List<Character> SEPARATORS = List.of(',', ';', '\t');
@@ -19,6 +21,7 @@ final class CsvRows {
   private static final int MAX_HEADER_LINE = 10;
 
   private static final Pattern NAME = Pattern.compile("[\\w@. /-]{0,100}");
+  private static final Pattern QUOTED_CELL = Pattern.compile("(?:\"[^\"]*+\")++([,;\t])");
 
   /** The names that Grafana, Kibana, Splunk and the large clouds give the column of the line. */
   private static final List<String> LINE_COLUMNS =
@@ -108,40 +111,24 @@ final class CsvRows {
         || !line.contains("\"\"")) {
       return line;
     }
-    return SEPARATORS.stream()
-        .flatMap(candidate -> cells(line, candidate).stream())
+    return cells(line, quote > 0 ? line.charAt(quote - 1) : afterFirstCell(line)).stream()
         .max(
             Comparator.comparing((String cell) -> cell.contains("\"msg\"") || cell.contains(" | "))
                 .thenComparingInt(String::length))
         .orElse(line);
   }
 
-  /** The cells of a row; none if its quotes do not follow RFC 4180. */
-  private static List<String> cells(String row, char separator) {
-    List<String> cells = new ArrayList<>();
-    int from = 0;
-    while (from <= row.length()) {
-      boolean quoted = row.startsWith("\"", from);
-      int end = quoted ? afterClosingQuote(row, from) : row.indexOf(separator, from);
-      end = end < 0 && !quoted ? row.length() : end;
-      if (end < 0 || (end < row.length() && row.charAt(end) != separator)) {
-        return List.of();
-      }
-      String cell = quoted ? row.substring(from + 1, end - 1) : row.substring(from, end);
-      if (!quoted && cell.contains("\"")) {
-        return List.of();
-      }
-      cells.add(cell.replace("\"\"", "\""));
-      from = end + 1;
-    }
-    return cells;
+  /** The separator after a quoted first cell. A row with only that cell can have any. */
+  private static char afterFirstCell(String row) {
+    Matcher first = QUOTED_CELL.matcher(row);
+    return first.lookingAt() ? first.group(1).charAt(0) : ',';
   }
 
-  private static int afterClosingQuote(String row, int opening) {
-    int end = row.indexOf('"', opening + 1);
-    while (end >= 0 && row.startsWith("\"", end + 1)) {
-      end = row.indexOf('"', end + 2);
-    }
-    return end < 0 ? -1 : end + 1;
+  /** The cells of a row; none if its quotes do not enclose cells, as in a line of JSON. */
+  private static List<String> cells(String row, char separator) {
+    int quote = row.indexOf('"');
+    return quote > 0 && row.charAt(quote - 1) != separator
+        ? List.of()
+        : CsvLine.cells(row, separator);
   }
 }

@@ -1,8 +1,5 @@
 package org.etcdbench.core.result.store;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.dataformat.csv.CsvMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -19,6 +16,7 @@ import org.etcdbench.core.internal.BoundedLines;
 import org.etcdbench.core.result.SeriesColumn;
 import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.core.result.SeriesPoint;
+import org.etcdbench.core.text.CsvLine;
 import org.etcdbench.core.text.NoTextException;
 import org.etcdbench.core.text.TextStream;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * does not fit in the heap.
  */
 final class SeriesReader {
-  private static final ObjectReader CELLS = new CsvMapper().readerForListOf(String.class);
 
   /** Replaces bytes that cannot be decoded. */
   private static final char UNDECODABLE = '\uFFFD';
@@ -139,12 +136,8 @@ final class SeriesReader {
 
   /** The cells of a line; none if a quote is misplaced or not closed. */
   private static List<String> cells(String line) {
-    try {
-      // Fast path: few lines contain quotes.
-      return line.indexOf('"') < 0 ? Arrays.asList(line.split(",", -1)) : CELLS.readValue(line);
-    } catch (JsonProcessingException e) {
-      return List.of();
-    }
+    // Fast path: few lines contain quotes.
+    return line.indexOf('"') < 0 ? Arrays.asList(line.split(",", -1)) : CsvLine.cells(line, ',');
   }
 
   private SeriesEntry entry(long line, String text) throws ResultFormatException {
