@@ -810,6 +810,7 @@
                     <include>report/metric/TimeDistribution.java</include>
                     <include>report/scaleout/Forecast.java</include>
                     <include>report/stats/Interval.java</include>
+                    <include>report/summary/Change.java</include>
                     <include>report/summary/HeadlineChange.java</include>
                     <include>report/summary/Objective.java</include>
                   </sourceFileIncludes>

@@ -133,8 +133,9 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
   }
 
   /**
-   * Like {@link #awaitStatuses}, but logs in first if a member requires that, as etcd 3.5.30 does.
-   * Asking without a token first explains a failed connection better.
+   * Like {@link #statuses}, but makes up to three attempts if a member does not respond. Logs in
+   * first if a member requires that, as etcd 3.5.30 does. Asking without a token first explains a
+   * failed connection better.
    *
    * @throws ClusterException if no member accepts the login
    */

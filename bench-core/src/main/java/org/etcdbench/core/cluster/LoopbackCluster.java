@@ -47,7 +47,12 @@ public final class LoopbackCluster extends PlaceholderCluster implements Cluster
     }
   }
 
-  /** Like {@link #startCanned(List, boolean)}, optionally with some responses of about 100 kB. */
+  /**
+   * Like {@link #start}, with a much lighter server. It serves only the lean driver's key-value
+   * requests, with fixed responses.
+   *
+   * @param largeResponses whether some responses have about 100 kB
+   */
   public static LoopbackCluster startCanned(
       List<String> members, boolean tls, boolean largeResponses) throws ClusterException {
     try {

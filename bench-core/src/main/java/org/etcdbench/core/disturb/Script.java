@@ -45,7 +45,12 @@ public record Script(List<DisturbEvent> events) {
    */
   public record JoinRules(int maxLearners, boolean whileVoterIsDown) {}
 
-  /** Like {@link #check(int, boolean)}, and also checks that each new member could join. */
+  /**
+   * Validates the script with a dry run, which also checks that each new member could join.
+   *
+   * @param members the initial cluster size; members are named m1, m2, …
+   * @throws IllegalArgumentException for the first invalid event
+   */
   public void check(int members, boolean mayLoseQuorum, JoinRules rules) {
     DryRun dryRun = new DryRun(members, rules);
     for (DisturbEvent event : events) {

@@ -66,7 +66,7 @@ public final class Profiles {
   }
 
   /**
-   * Returns the etcd versions to interleave, from the {@code etcd.version} list. {@link #read}
+   * Returns the etcd versions to interleave, from the {@code etcd.version} list. {@link #parse}
    * accepts only one version, so callers pass each as an override.
    *
    * @return an empty list if the profile has no version list or is unreadable
@@ -91,9 +91,9 @@ public final class Profiles {
 
   /**
    * Returns the flags and variables that have several values, by override key, such as {@code
-   * etcd.env.GOGC}. {@link #read} accepts only one value, so callers pass each as an override.
+   * etcd.env.GOGC}. {@link #parse} accepts only one value, so callers pass each as an override.
    *
-   * @throws ProfileException if a flag or variable is invalid; {@link #parse} checks other keys
+   * @throws ProfileException if a flag or variable is invalid; other keys are not checked
    */
   public static Map<String, List<String>> settingsInTurn(
       String fileName, String text, List<ProfileOverride> overrides) throws ProfileException {

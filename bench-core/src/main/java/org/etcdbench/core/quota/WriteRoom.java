@@ -86,7 +86,10 @@ public final class WriteRoom {
     }
   }
 
-  /** Like {@link #look}, for loads that share one watch and thus the remaining space. */
+  /**
+   * Stops the loads if their writes since the watch's last reading could fill a database. They
+   * share one watch, and thus the remaining space.
+   */
   public static void lookTogether(List<WriteRoom> loads) {
     Optional<Room> room = loads.isEmpty() ? Optional.empty() : loads.get(0).watch.room();
     if (room.isEmpty()) {

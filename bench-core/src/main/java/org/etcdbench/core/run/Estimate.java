@@ -190,7 +190,10 @@ public final class Estimate {
     return CLUSTER.plus(ofRestore(scenario)).plus(ofLoad(scenario));
   }
 
-  /** Returns {@link #ofRun(Plan, Scenario)} as a function that takes constant time for a test. */
+  /**
+   * Returns a function that estimates one run of a test in constant time, with its share of common
+   * overhead. Assumes that CPU quotas are available, so that cluster sizes can run simultaneously.
+   */
   public static Function<Scenario, Duration> ofEachRun(Plan plan) {
     return ofEachRun(plan, plan.cpuDemand().asked() == CpuShare.Rule.EQUAL);
   }

@@ -60,7 +60,7 @@ public final class DatabaseChecks {
   }
 
   /**
-   * Like {@link #compaction(ClusterSnapshot)}.
+   * The known faults of these members' versions, for a run in which they compacted.
    *
    * @param managed whether the run started the members, so that an option selects their version
    */

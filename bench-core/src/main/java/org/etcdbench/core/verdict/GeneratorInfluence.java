@@ -18,8 +18,9 @@ public final class GeneratorInfluence {
   private GeneratorInfluence() {}
 
   /**
-   * Like {@link #saturation(RunResult)}, with every check by which a run's latencies are the
-   * generator's rather than the cluster's. That includes a driver whose own work dominates them.
+   * Why the generator was at its own limit; empty if it was not. It then reads responses late too,
+   * so even service times are not the cluster's alone. That includes a driver whose own work
+   * dominates the latencies.
    */
   public static Optional<String> saturation(ScenarioResult test) {
     return GeneratorChecks.cpu(test)
@@ -40,7 +41,9 @@ public final class GeneratorInfluence {
   }
 
   /**
-   * Like {@link #shareLateAnyway(RunResult, Duration)}, and without the driver's own work.
+   * Of the requests that failed or took longer than the limit, the share that would have done so
+   * without the generator's start delay and the driver's own work. A wait for a free slot is the
+   * cluster's doing and counts.
    *
    * @param driverWork the part of each request's service time that the driver may have caused
    */

@@ -1,7 +1,5 @@
 package org.etcdbench.core.result;
 
-import static org.etcdbench.core.sample.RecordBuilder.copyOf;
-
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +22,7 @@ public final class ResultParts {
 
   /** Starts from the first run of a result, without members or findings. */
   public static RecordBuilder<RunResult> run(List<IterationResult> iterations) {
-    return copyOf(
+    return RecordBuilder.copyOf(
         new RunResult(
             1,
             1,
@@ -45,7 +43,7 @@ public final class ResultParts {
   /** Starts from the first measured iteration of a run. */
   public static RecordBuilder<IterationResult> iteration(
       long windowNs, List<OutcomeResult> outcomes) {
-    return copyOf(
+    return RecordBuilder.copyOf(
         new IterationResult(
             IterationResult.Kind.MEASUREMENT,
             1,
@@ -61,21 +59,21 @@ public final class ResultParts {
 
   /** Starts from a healthy follower with a database of one byte. */
   public static RecordBuilder<MemberStatus> member(String name, String endpoint, String id) {
-    return copyOf(
+    return RecordBuilder.copyOf(
         new MemberStatus(
             name, endpoint, id, "3.5.16", false, false, 2, 9, 9, 1, 1, List.of(), null, null));
   }
 
   /** Starts from a run in which only the members' metrics were observed. */
   public static RecordBuilder<Observations> observations(List<MemberMetrics> members) {
-    return copyOf(
+    return RecordBuilder.copyOf(
         new Observations(members, List.of(), null, null, null, null, null, null, null, null));
   }
 
   /** Starts from an event that succeeded and had no effect. */
   public static RecordBuilder<DisturbStep> step(
       String event, String what, double atSeconds, double tookSeconds) {
-    return copyOf(
+    return RecordBuilder.copyOf(
         new DisturbStep(
             event,
             what,

@@ -29,7 +29,7 @@ import org.etcdbench.report.text.JsonText;
 public final class ComparisonJson {
   private ComparisonJson() {}
 
-  /** Also writes the earlier predictions for the later result, if there are any. */
+  /** Writes a comparison, with the earlier predictions for the later result, if there are any. */
   public static void write(
       Comparison comparison,
       List<BenchResult> results,

@@ -30,7 +30,7 @@ public final class ForecastJson {
 
   private ForecastJson() {}
 
-  /** Also writes whether each prediction meets these targets. */
+  /** Writes a forecast, and whether each prediction meets these targets. */
   public static void write(Forecast forecast, List<Slo> slos, Appendable out) throws IOException {
     ObjectNode root = tree(forecast, slos);
     AnswerJson.putHeadline(root, ForecastHeadline.of(forecast));

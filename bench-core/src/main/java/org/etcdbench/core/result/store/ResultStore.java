@@ -169,8 +169,12 @@ public final class ResultStore implements Closeable {
   }
 
   /**
-   * Like {@link #loadSeries}, but passes on one entry at a time, so that a series of any length can
-   * be read. The entries before a malformed line are passed on too.
+   * Reads the time series, even while it is still being written. Passes on one entry at a time, in
+   * the order of time within a run, so that a series of any length can be read.
+   *
+   * @param path a result's directory, or its {@code run.json} under any name
+   * @throws ResultFormatException naming the line that cannot be read; the entries before it have
+   *     been passed on
    */
   public static void readSeries(Path path, Consumer<SeriesEntry> action) throws IOException {
     SeriesReader.read(

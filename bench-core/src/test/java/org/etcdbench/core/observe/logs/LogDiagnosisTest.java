@@ -328,8 +328,7 @@ class LogDiagnosisTest {
     assertThat(logs.otherWarnings())
         .containsExactly(
             new LogAnalysis.Warning("failed to save", true, 1, "failed to save", false, true),
-            new LogAnalysis.Warning(
-                "rejected N", false, 2, "rejected 10.0.0.1", false, false && !false));
+            new LogAnalysis.Warning("rejected N", false, 2, "rejected 10.0.0.1", false, false));
   }
 
   @ParameterizedTest

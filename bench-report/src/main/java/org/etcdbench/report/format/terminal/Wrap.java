@@ -28,7 +28,7 @@ public final class Wrap {
     return lines;
   }
 
-  /** The lines that {@link #write} writes. */
+  /** Returns an indented paragraph, with a label in the indent of its first line. */
   public static List<String> lines(String label, int indent, String text, int width) {
     List<String> lines = new ArrayList<>();
     String before = label + " ".repeat(Math.max(0, indent - Tint.width(label)));
