@@ -69,11 +69,11 @@
     <!-- what a test prints goes to a file next to its report -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!--
-      The Javadoc spans the library's modules, so that its links work. The path of bench-report is
-      too deep to find a type by its name: Javadoc 17 crashes on the source of a record that has
-      nested types and no page.
+      The Javadoc spans the library's modules, so that its links work. The paths of bench-core and
+      bench-report are too deep to find a type by its name: Javadoc 17 crashes on the source of a
+      record that has nested types and no page.
     -->
-    <javadoc.sources>../bench-core/src/main/java:../bench-report/src/main/java/org/etcdbench:../bench-api/src/main/java:../bench-junit/src/main/java</javadoc.sources>
+    <javadoc.sources>../bench-core/src/main/java/org/etcdbench:../bench-report/src/main/java/org/etcdbench:../bench-api/src/main/java:../bench-junit/src/main/java</javadoc.sources>
     <javadoc.overview>../bench-api/src/main/javadoc/overview.html</javadoc.overview>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- a fixed stamp makes the jars reproducible -->
@@ -793,18 +793,18 @@
                   <sourceFileIncludes>
                     <include>org/etcdbench/api/*.java</include>
                     <include>org/etcdbench/junit/*.java</include>
-                    <include>org/etcdbench/core/access/Access.java</include>
-                    <include>org/etcdbench/core/access/Credentials.java</include>
-                    <include>org/etcdbench/core/access/Tls.java</include>
-                    <include>org/etcdbench/core/access/TlsMaterial.java</include>
-                    <include>org/etcdbench/core/access/package-info.java</include>
-                    <include>org/etcdbench/core/result/*.java</include>
-                    <include>org/etcdbench/core/result/member/ActiveAlarm.java</include>
-                    <include>org/etcdbench/core/result/member/DataHashes.java</include>
-                    <include>org/etcdbench/core/result/member/MemberEntry.java</include>
-                    <include>org/etcdbench/core/result/member/MemberHash.java</include>
-                    <include>org/etcdbench/core/result/member/package-info.java</include>
-                    <include>org/etcdbench/core/scenario/*.java</include>
+                    <include>core/access/Access.java</include>
+                    <include>core/access/Credentials.java</include>
+                    <include>core/access/Tls.java</include>
+                    <include>core/access/TlsMaterial.java</include>
+                    <include>core/access/package-info.java</include>
+                    <include>core/result/*.java</include>
+                    <include>core/result/member/ActiveAlarm.java</include>
+                    <include>core/result/member/DataHashes.java</include>
+                    <include>core/result/member/MemberEntry.java</include>
+                    <include>core/result/member/MemberHash.java</include>
+                    <include>core/result/member/package-info.java</include>
+                    <include>core/scenario/*.java</include>
                     <include>report/metric/Measured.java</include>
                     <include>report/metric/Metric.java</include>
                     <include>report/metric/TimeDistribution.java</include>
@@ -815,39 +815,45 @@
                     <include>report/summary/Objective.java</include>
                   </sourceFileIncludes>
                   <sourceFileExcludes>
-                    <exclude>org/etcdbench/core/result/ClientLibraries.java</exclude>
-                    <exclude>org/etcdbench/core/result/ClusterChange.java</exclude>
-                    <exclude>org/etcdbench/core/result/ComparedRuns.java</exclude>
-                    <exclude>org/etcdbench/core/result/EnvironmentKey.java</exclude>
-                    <exclude>org/etcdbench/core/result/ErrorCount.java</exclude>
-                    <exclude>org/etcdbench/core/result/Fingerprint.java</exclude>
-                    <exclude>org/etcdbench/core/result/MethodRevisions.java</exclude>
-                    <exclude>org/etcdbench/core/result/QuorumRun.java</exclude>
-                    <exclude>org/etcdbench/core/result/RequestError.java</exclude>
-                    <exclude>org/etcdbench/core/result/ResultKind.java</exclude>
-                    <exclude>org/etcdbench/core/result/ResultSummary.java</exclude>
-                    <exclude>org/etcdbench/core/result/ResumeLimits.java</exclude>
-                    <exclude>org/etcdbench/core/result/SeriesColumn.java</exclude>
-                    <exclude>org/etcdbench/core/result/SeriesEntry.java</exclude>
-                    <exclude>org/etcdbench/core/result/SeriesPoint.java</exclude>
-                    <exclude>org/etcdbench/core/result/SetupDifferences.java</exclude>
-                    <exclude>org/etcdbench/core/scenario/ByteSizes.java</exclude>
-                    <exclude>org/etcdbench/core/scenario/CpuDemand.java</exclude>
-                    <exclude>org/etcdbench/core/scenario/CpuShare.java</exclude>
-                    <exclude>org/etcdbench/core/scenario/DatabaseQuota.java</exclude>
-                    <exclude>org/etcdbench/core/scenario/Durations.java</exclude>
-                    <exclude>org/etcdbench/core/scenario/EtcdArgs.java</exclude>
-                    <exclude>org/etcdbench/core/scenario/MemberDelays.java</exclude>
-                    <exclude>org/etcdbench/core/scenario/MemberMachine.java</exclude>
-                    <exclude>org/etcdbench/core/scenario/Pairing.java</exclude>
-                    <exclude>org/etcdbench/core/scenario/PeerDelay.java</exclude>
-                    <exclude>org/etcdbench/core/scenario/Quantities.java</exclude>
-                    <exclude>org/etcdbench/core/scenario/ShortestLease.java</exclude>
-                    <exclude>org/etcdbench/core/scenario/SteadyLoads.java</exclude>
-                    <exclude>org/etcdbench/core/scenario/WhatIf.java</exclude>
+                    <exclude>core/result/ClientLibraries.java</exclude>
+                    <exclude>core/result/ClusterChange.java</exclude>
+                    <exclude>core/result/ComparedRuns.java</exclude>
+                    <exclude>core/result/EnvironmentKey.java</exclude>
+                    <exclude>core/result/ErrorCount.java</exclude>
+                    <exclude>core/result/Fingerprint.java</exclude>
+                    <exclude>core/result/MethodRevisions.java</exclude>
+                    <exclude>core/result/QuorumRun.java</exclude>
+                    <exclude>core/result/RequestError.java</exclude>
+                    <exclude>core/result/ResultKind.java</exclude>
+                    <exclude>core/result/ResultSummary.java</exclude>
+                    <exclude>core/result/ResumeLimits.java</exclude>
+                    <exclude>core/result/SeriesColumn.java</exclude>
+                    <exclude>core/result/SeriesEntry.java</exclude>
+                    <exclude>core/result/SeriesPoint.java</exclude>
+                    <exclude>core/result/SetupDifferences.java</exclude>
+                    <exclude>core/scenario/ByteSizes.java</exclude>
+                    <exclude>core/scenario/CpuDemand.java</exclude>
+                    <exclude>core/scenario/CpuShare.java</exclude>
+                    <exclude>core/scenario/DatabaseQuota.java</exclude>
+                    <exclude>core/scenario/Durations.java</exclude>
+                    <exclude>core/scenario/EtcdArgs.java</exclude>
+                    <exclude>core/scenario/MemberDelays.java</exclude>
+                    <exclude>core/scenario/MemberMachine.java</exclude>
+                    <exclude>core/scenario/Pairing.java</exclude>
+                    <exclude>core/scenario/PeerDelay.java</exclude>
+                    <exclude>core/scenario/Quantities.java</exclude>
+                    <exclude>core/scenario/ShortestLease.java</exclude>
+                    <exclude>core/scenario/SteadyLoads.java</exclude>
+                    <exclude>core/scenario/WhatIf.java</exclude>
                   </sourceFileExcludes>
-                  <!-- what bench-junit imports; these are not resolved transitively -->
                   <additionalDependencies>
+                    <!-- the types without a page, for the Javadoc of bench-core itself -->
+                    <additionalDependency>
+                      <groupId>org.etcdbench</groupId>
+                      <artifactId>bench-core</artifactId>
+                      <version>${project.version}</version>
+                    </additionalDependency>
+                    <!-- what bench-junit imports; these are not resolved transitively -->
                     <additionalDependency>
                       <groupId>org.junit.jupiter</groupId>
                       <artifactId>junit-jupiter-api</artifactId>

@@ -12,7 +12,7 @@
 
   <properties>
     <!-- bench-api is built later, so the Javadoc has only the packages of bench-core -->
-    <javadoc.sources>../bench-core/src/main/java</javadoc.sources>
+    <javadoc.sources>../bench-core/src/main/java/org/etcdbench</javadoc.sources>
     <javadoc.overview>../bench-core/src/main/javadoc/overview.html</javadoc.overview>
   </properties>
 
