@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.etcdbench.core.Await;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,7 +47,6 @@ class CommandsTest {
   }
 
   @Test
-  @Timeout(30)
   void killsAProgramAndItsChildrenOnTimeout(@TempDir Path dir) throws Exception {
     Path pid = dir.resolve("pid");
     Path script =
@@ -59,7 +59,9 @@ class CommandsTest {
         .isInstanceOf(UnavailableException.class)
         .hasMessage("slow now did not finish within 2 s");
 
-    assertThat(ended(Files.readString(pid))).isTrue();
+    // the kernel ends a killed process some time after the signal
+    String child = Files.readString(pid);
+    Await.until("the child has ended", () -> ended(child));
   }
 
   @Test
