@@ -112,7 +112,7 @@ public final class Result {
    * @return empty if the result compares nothing, or is a capacity search or a disturbance
    */
   public List<HeadlineChange> headline() {
-    return Views.headline(details, Summary.of(details));
+    return Summary.of(details).shownChanges(details.kind());
   }
 
   /** Returns whether all rows are valid and no acknowledged write or renewed lease was lost. */

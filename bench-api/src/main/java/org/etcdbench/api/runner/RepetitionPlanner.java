@@ -47,12 +47,12 @@ final class RepetitionPlanner {
         asked
             .goal()
             .map(goal -> before + fitting(goal, existing))
-            .map(runs -> Math.min(Plan.MAX_RUNS, runs))
+            .map(runs -> Math.min(RunGoal.MAX_RUNS, runs))
             .orElse(plan.repetitions());
     // an existing cluster never gets more runs than were announced
     this.bounds =
         new RunSchedule.Bounds(
-            before, plan.repetitions(), estimated, existing ? estimated : Plan.MAX_RUNS);
+            before, plan.repetitions(), estimated, existing ? estimated : RunGoal.MAX_RUNS);
     asked.resumed().ifPresent(this::requireSomethingToAdd);
   }
 
@@ -116,7 +116,7 @@ final class RepetitionPlanner {
   }
 
   private Plan withEveryRepetition(RunProfile of) {
-    return hasShortRepetitions() ? plans.apply(of) : withRuns(of, Plan.MAX_RUNS);
+    return hasShortRepetitions() ? plans.apply(of) : withRuns(of, RunGoal.MAX_RUNS);
   }
 
   List<String> warnings() {

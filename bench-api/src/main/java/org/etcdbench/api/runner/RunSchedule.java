@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.RunGoal;
-import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RepeatedBenchmark;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.Session;
@@ -57,7 +56,7 @@ final class RunSchedule implements RepeatedBenchmark.Schedule, RunListener {
               + Durations.format(goal.maxTime())
               + "; raise --max-time");
     }
-    return (int) Math.min(Plan.MAX_RUNS, 1 + goal.maxTime().minus(first).dividedBy(later));
+    return (int) Math.min(RunGoal.MAX_RUNS, 1 + goal.maxTime().minus(first).dividedBy(later));
   }
 
   /** Returns a session that also tells this schedule when its runs start. */

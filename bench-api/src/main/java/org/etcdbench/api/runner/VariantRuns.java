@@ -41,7 +41,7 @@ record VariantRuns(Plan first, int variants) {
     RunSchedule schedule =
         new RunSchedule(
             goal(),
-            new RunSchedule.Bounds(0, estimated, estimated, Plan.MAX_RUNS),
+            new RunSchedule.Bounds(0, estimated, estimated, RunGoal.MAX_RUNS),
             sessions.get(0).time());
     List<Benchmark> benchmarks = new ArrayList<>();
     for (int i = 0; i < plans.size(); i++) {

@@ -22,7 +22,7 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.result.store.ResultStore;
-import org.etcdbench.core.run.internal.guard.OutOfMemory;
+import org.etcdbench.core.run.internal.guard.RunEnding;
 import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.format.ReportFormats;
@@ -229,7 +229,7 @@ class DroppedRunsTest {
     assertThat(first(resumed).runs().get(1).replacedRuns())
         .extracting(replaced -> replaced.reason().code(), ReplacedRun::run)
         .containsExactly(tuple(Code.MEMBER_LOST, lost));
-    assertThat(resumedAfter(second(0).with(OutOfMemory.FINDING)).valid()).isTrue();
+    assertThat(resumedAfter(second(0).with(RunEnding.OUT_OF_MEMORY)).valid()).isTrue();
   }
 
   @Test

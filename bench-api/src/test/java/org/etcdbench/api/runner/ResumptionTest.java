@@ -17,7 +17,7 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.run.Plan;
-import org.etcdbench.core.run.internal.guard.OutOfMemory;
+import org.etcdbench.core.run.internal.guard.RunEnding;
 import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Scenario;
 import org.junit.jupiter.api.Test;
@@ -46,7 +46,7 @@ class ResumptionTest {
     Scenario put = ResultSamples.put(3);
     ResultSamples samples = new ResultSamples();
     List<RunResult> runs =
-        List.of(samples.run(put, 1, 1.6, 0), samples.run(put, 2, 1.6, 0, OutOfMemory.FINDING));
+        List.of(samples.run(put, 1, 1.6, 0), samples.run(put, 2, 1.6, 0, RunEnding.OUT_OF_MEMORY));
 
     Resumption resumption = new Resumption(Path.of("result"), samples.row(put, runs).build());
 

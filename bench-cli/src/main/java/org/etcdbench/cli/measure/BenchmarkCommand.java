@@ -30,9 +30,10 @@ import org.etcdbench.cli.options.EtcdOptions;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.cli.options.OtherEtcdOption;
+import org.etcdbench.cli.options.ProfileNames;
 import org.etcdbench.cli.options.ResultFolder;
 import org.etcdbench.core.cluster.ClusterException;
-import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.internal.benchmark.Flag;
 import org.etcdbench.report.internal.benchmark.Subcommand;
@@ -171,7 +172,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
               + SUBCOMMANDS
               + ". table runs seven tests of writes and reads with 1 and 100 clients and 256-byte values, and prints one table.")
   void subcommand(String word) {
-    table = word.equals(Translator.TABLE);
+    table = word.equals(ProfileNames.TABLE);
     subcommand =
         Subcommand.labelled(table ? Subcommand.PUT.label() : word)
             .orElseThrow(
@@ -255,7 +256,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
     }
     sizes.forEach(size -> requireFromOne("--members", size, Scenario.MAX_MEMBERS));
     OptionalInt count = runs == null ? OptionalInt.empty() : OptionalInt.of(runs);
-    count.ifPresent(given -> requireFromOne("--runs", given, Plan.MAX_RUNS));
+    count.ifPresent(given -> requireFromOne("--runs", given, RunGoal.MAX_RUNS));
     return new Setup(
         sizes, Math.max(1, existing.endpointCount()), existing.safety().stopIf(), count);
   }

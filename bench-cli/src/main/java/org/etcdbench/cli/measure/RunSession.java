@@ -29,8 +29,8 @@ import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.cli.console.internal.LiveDisplay;
 import org.etcdbench.cli.internal.CommandOutput;
-import org.etcdbench.cli.internal.benchmark.Translator;
 import org.etcdbench.cli.options.EtcdOptions;
+import org.etcdbench.cli.options.ProfileNames;
 import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.Invocation;
@@ -43,7 +43,7 @@ record RunSession(
     Surroundings surroundings, ClusterOptions cluster, CommandSpec command, Path results) {
   /** The profiles with which people measure before and after a scale-out. */
   private static final Set<String> BEFORE_AND_AFTER =
-      Set.of(WriteMeasurement.PROFILE, Translator.TABLE);
+      Set.of(ProfileNames.WRITES, ProfileNames.TABLE);
 
   /**
    * Plans an experiment.

@@ -16,6 +16,7 @@ import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Verbosity;
+import org.etcdbench.cli.options.ProfileNames;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
@@ -41,7 +42,6 @@ import picocli.CommandLine.Spec;
 
 /** The options with which {@code predict} measures an existing cluster, and that measurement. */
 public final class WriteMeasurement {
-  static final String PROFILE = "writes";
 
   @Mixin private ExistingOptions existing = new ExistingOptions();
   @Mixin private ProfileOptions options;
@@ -78,7 +78,7 @@ public final class WriteMeasurement {
     ClusterOptions cluster = new ClusterOptions(existing);
     ChosenProfile profile =
         new ChosenProfile(
-            BuiltInProfiles.file(PROFILE).orElseThrow(),
+            BuiltInProfiles.file(ProfileNames.WRITES).orElseThrow(),
             Stream.concat(options.overrides().stream(), spread().stream()).toList());
     profile.set(cluster);
     RunSession session = new RunSession(surroundings, cluster, command, options.out());
@@ -193,7 +193,7 @@ public final class WriteMeasurement {
     return new Invocation(
         "run",
         Stream.of(
-                Stream.of(new Invocation.Argument(null, PROFILE)),
+                Stream.of(new Invocation.Argument(null, ProfileNames.WRITES)),
                 options,
                 spread().stream().map(override -> new Invocation.Argument("-p", override)),
                 Stream.of(new Invocation.Argument("--cluster-members", null)))

@@ -12,8 +12,8 @@ import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.disturb.DisturbEvent;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.RunGoal;
-import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.EtcdSecurity;
+import org.etcdbench.core.run.ExpectedRate;
 import org.etcdbench.core.run.FreshMembers;
 import org.etcdbench.core.run.ObserveSettings;
 import org.etcdbench.core.run.Plan;
@@ -278,7 +278,7 @@ final class PlanReader {
     boolean atARate =
         scenario.load() instanceof OpenLoad
             && scenario.warmup().length() instanceof IterationLength.Requests;
-    return atARate ? Stream.concat(times, Stream.of(Estimate.ofWarmup(scenario))) : times;
+    return atARate ? Stream.concat(times, Stream.of(ExpectedRate.warmupTime(scenario))) : times;
   }
 
   /** Rejects combining the loopback driver with anything that needs etcd. */

@@ -17,6 +17,9 @@ public record RunGoal(@Nullable Double precisionPct, Duration maxTime) {
   /** The time limit if only a precision is set. */
   public static final Duration DEFAULT_MAX_TIME = Duration.ofMinutes(30);
 
+  /** The largest number of runs of a test, whether it is fixed or not. */
+  public static final int MAX_RUNS = 1000;
+
   public RunGoal {
     if (precisionPct != null && !(precisionPct > 0 && precisionPct < 100)) {
       throw new IllegalArgumentException(

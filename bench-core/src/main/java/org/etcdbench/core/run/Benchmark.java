@@ -20,6 +20,7 @@ import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.run.internal.guard.OutOfMemory;
+import org.etcdbench.core.run.internal.guard.RunEnding;
 import org.etcdbench.core.run.internal.guard.RunGuards;
 import org.etcdbench.core.run.internal.listener.OneCpuListener;
 import org.etcdbench.core.run.internal.listener.SeriesBuffer;
@@ -396,7 +397,7 @@ public final class Benchmark {
         end = new End(result(startedAt, Status.INTERRUPTED), HeldCluster.leftBehind(reason));
         return;
       }
-      if (runs.stream().anyMatch(OutOfMemory::stopped)) {
+      if (runs.stream().map(RunEnding::new).anyMatch(RunEnding::outOfMemory)) {
         end = after(OutOfMemory.failure());
         return;
       }

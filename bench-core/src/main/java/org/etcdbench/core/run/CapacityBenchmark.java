@@ -32,6 +32,7 @@ import org.etcdbench.core.run.internal.capacity.CautiousSearch;
 import org.etcdbench.core.run.internal.capacity.RateTrials;
 import org.etcdbench.core.run.internal.capacity.RecoveryProbe;
 import org.etcdbench.core.run.internal.guard.OutOfMemory;
+import org.etcdbench.core.run.internal.guard.RunEnding;
 import org.etcdbench.core.run.internal.prefill.InitialData;
 import org.etcdbench.core.run.internal.scenario.CodeWarmup;
 import org.etcdbench.core.run.internal.scenario.GeneratorWarmup;
@@ -324,7 +325,7 @@ public final class CapacityBenchmark {
       MeasuredRun result =
           cluster.managed() ? measured.on(new SharedCluster(number, place)) : measured;
       rows.add(row, result);
-      if (OutOfMemory.stopped(result.run())) {
+      if (new RunEnding(result.run()).outOfMemory()) {
         throw OutOfMemory.failure();
       }
       return result;

@@ -277,29 +277,13 @@ public final class Estimate {
         .truncatedTo(ChronoUnit.SECONDS);
   }
 
-  /** Estimates the duration of one warm-up iteration. */
-  public static Duration ofWarmup(Scenario scenario) {
-    return Duration.ofMillis(Math.round(1000 * seconds(scenario, scenario.warmup().length())));
-  }
-
   /** The rate, in requests per second, that is assumed of a scenario. */
   public static double assumedPerSec(Scenario scenario) {
     return ExpectedRate.perSec(scenario);
   }
 
   static Duration of(Scenario scenario, Iterations iterations) {
-    double seconds = seconds(scenario, iterations.length());
+    double seconds = ExpectedRate.seconds(scenario, iterations.length());
     return Duration.ofMillis(Math.round(iterations.count() * seconds * 1000));
-  }
-
-  private static double seconds(Scenario scenario, IterationLength length) {
-    if (length instanceof IterationLength.Requests requests) {
-      return requests.count() / assumedPerSec(scenario);
-    }
-    Duration time =
-        length instanceof IterationLength.Steady steady
-            ? steady.window().plus(steady.window().dividedBy(2))
-            : ((IterationLength.Time) length).duration();
-    return time.toMillis() / 1e3;
   }
 }

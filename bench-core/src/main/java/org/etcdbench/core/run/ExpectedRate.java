@@ -1,7 +1,9 @@
 package org.etcdbench.core.run;
 
+import java.time.Duration;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
+import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Stm;
@@ -10,7 +12,7 @@ import org.etcdbench.core.scenario.Stm;
  * The rate that a test is expected to reach, for estimates before anything is measured. The figures
  * are typical of local members with a fast disk, on 2 CPUs.
  */
-final class ExpectedRate {
+public final class ExpectedRate {
   private static final double WRITE_MS = 0.25;
   private static final double WRITE_MS_PER_MEMBER = 0.25;
   private static final double LINEARIZABLE_MS = 0.37;
@@ -49,6 +51,23 @@ final class ExpectedRate {
         .filter(stm -> closed.clients() > 1)
         .map(stm -> contended(perSec, stm, closed.clients(), test.data().keySpace()))
         .orElse(perSec);
+  }
+
+  /** Estimates the duration of one warm-up iteration. */
+  public static Duration warmupTime(Scenario test) {
+    return Duration.ofMillis(Math.round(1000 * seconds(test, test.warmup().length())));
+  }
+
+  /** Estimates the duration of one iteration. */
+  static double seconds(Scenario test, IterationLength length) {
+    if (length instanceof IterationLength.Requests requests) {
+      return requests.count() / perSec(test);
+    }
+    Duration time =
+        length instanceof IterationLength.Steady steady
+            ? steady.window().plus(steady.window().dividedBy(2))
+            : ((IterationLength.Time) length).duration();
+    return time.toMillis() / 1e3;
   }
 
   private static double contended(double perSec, Stm stm, int clients, long keySpace) {

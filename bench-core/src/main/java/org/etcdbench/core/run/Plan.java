@@ -11,6 +11,7 @@ import org.etcdbench.core.disturb.Action;
 import org.etcdbench.core.disturb.DisturbEvent;
 import org.etcdbench.core.internal.Require;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
+import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Durations;
@@ -62,9 +63,6 @@ public record Plan(
     @Nullable SizeRuns sizeRuns,
     @Nullable Duration codeWarmupLimit) {
 
-  /** The largest number of runs. */
-  public static final int MAX_RUNS = 1000;
-
   /** With fewer runs, one replacement would add half of the time or more. */
   static final int MIN_RUNS_TO_REPLACE = 3;
 
@@ -92,7 +90,7 @@ public record Plan(
       throw new IllegalArgumentException("scenarios must be >= 1, got: 0");
     }
     scenarios.forEach(Plan::requireNotTooLong);
-    Require.inRange("runs", runs, 1, MAX_RUNS);
+    Require.inRange("runs", runs, 1, RunGoal.MAX_RUNS);
     if (!(maxErrorPct >= 0 && maxErrorPct <= 100)) {
       throw new IllegalArgumentException("max-error-pct must be 0..100, got: " + maxErrorPct);
     }
@@ -238,7 +236,7 @@ public record Plan(
     }
     return Math.min(
         IntMath.divide(runsPerTest, RUNS_PER_REPLACEMENT, RoundingMode.CEILING),
-        MAX_RUNS - runsPerTest);
+        RunGoal.MAX_RUNS - runsPerTest);
   }
 
   /** Returns the worst case: a copy with one extra run for each possible replacement. */
@@ -246,14 +244,14 @@ public record Plan(
     int more = maxReplacements();
     return copy(
         scenarios,
-        Math.min(MAX_RUNS, runs + more),
+        Math.min(RunGoal.MAX_RUNS, runs + more),
         security,
         machine,
         sizeRuns == null
             ? null
             : new SizeRuns(
-                Math.min(MAX_RUNS, sizeRuns.headline() + more),
-                Math.min(MAX_RUNS, sizeRuns.others() + more)));
+                Math.min(RunGoal.MAX_RUNS, sizeRuns.headline() + more),
+                Math.min(RunGoal.MAX_RUNS, sizeRuns.others() + more)));
   }
 
   public CpuDemand cpuDemand() {

@@ -1,6 +1,7 @@
 package org.etcdbench.core.run;
 
 import org.etcdbench.core.internal.Require;
+import org.etcdbench.core.result.RunGoal;
 
 /**
  * The numbers of runs in a comparison of cluster sizes that spends its time on the headline.
@@ -12,7 +13,7 @@ public record SizeRuns(int headline, int others) {
 
   /** Checks the bounds. */
   public SizeRuns {
-    Require.inRange("size-runs.headline", headline, 1, Plan.MAX_RUNS);
+    Require.inRange("size-runs.headline", headline, 1, RunGoal.MAX_RUNS);
     Require.inRange("size-runs.others", others, 1, headline);
   }
 }

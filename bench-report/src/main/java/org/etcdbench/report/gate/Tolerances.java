@@ -4,6 +4,7 @@ import static org.etcdbench.core.internal.Units.PERCENT;
 
 import java.util.List;
 import java.util.Map;
+import org.etcdbench.report.metric.DefaultTolerances;
 import org.etcdbench.report.metric.Metric;
 
 /**
@@ -15,11 +16,6 @@ import org.etcdbench.report.metric.Metric;
  *     metrics and tests too
  */
 public record Tolerances(double usual, Map<String, Double> byMetric, boolean given) {
-  public static final double DEFAULT = 0.05;
-
-  /** Peak memory depends on when the garbage collector happens to run. */
-  private static final double DEFAULT_FOR_MEMORY = 0.10;
-
   private static final double MAX = 10;
 
   public Tolerances {
@@ -43,7 +39,9 @@ public record Tolerances(double usual, Map<String, Double> byMetric, boolean giv
   public static Tolerances parse(List<String> texts) {
     MetricPercentages shares = MetricPercentages.parse(texts, "tolerances");
     return new Tolerances(
-        shares.usual().orElse(DEFAULT), shares.byMetric(), shares.usual().isPresent());
+        shares.usual().orElse(DefaultTolerances.USUAL),
+        shares.byMetric(),
+        shares.usual().isPresent());
   }
 
   /**
@@ -74,7 +72,7 @@ public record Tolerances(double usual, Map<String, Double> byMetric, boolean giv
 
   /** The fraction by which this metric may degrade. */
   public double of(Metric metric) {
-    return of(metric, metric.unit() == Metric.Unit.BYTES ? DEFAULT_FOR_MEMORY : usual);
+    return of(metric, DefaultTolerances.of(metric, usual));
   }
 
   double of(Metric metric, double byDefault) {

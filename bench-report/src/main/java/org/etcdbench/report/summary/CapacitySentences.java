@@ -27,9 +27,6 @@ import org.etcdbench.report.summary.internal.sizing.CapacityValues;
 record CapacitySentences(CapacityAnswer answer) {
   private static final int SECONDS_PER_MINUTE = 60;
 
-  /** Steal time arrives in pauses, so a few points of it already make requests late. */
-  static final double NOTABLE_STEAL_POINTS = 5;
-
   /** Random variation of a one-second reference load stays below this factor. */
   private static final double NOTABLE_SPEED_FACTOR = 1.1;
 
@@ -343,7 +340,7 @@ record CapacitySentences(CapacityAnswer answer) {
             .flatMap(trial -> trial.steal().stream())
             .mapToDouble(it -> it)
             .summaryStatistics();
-    return pct.getMax() - pct.getMin() >= NOTABLE_STEAL_POINTS
+    return pct.getMax() - pct.getMin() >= Standings.NOTABLE_STEAL_POINTS
         ? Optional.of(
             String.format(
                 Locale.ROOT,

@@ -13,8 +13,8 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.run.Plan;
 import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.compare.internal.CompletedRuns;
@@ -28,6 +28,9 @@ import org.etcdbench.report.summary.internal.status.RequestErrors;
 
 /** Determines the {@link Standing} of results. */
 final class Standings {
+  /** Steal time arrives in pauses, so a few points of it already make requests late. */
+  static final double NOTABLE_STEAL_POINTS = 5;
+
   private static final int MAX_REASONS = 2;
 
   private Standings() {}
@@ -185,14 +188,14 @@ final class Standings {
 
   /** Suggests more runs for a result that has the usual number, but still no answer. */
   static Standing withMoreRuns(Standing standing, BenchResult result, int runs) {
-    if (standing.badge() != Badge.RESULT || runs >= Plan.MAX_RUNS) {
+    if (standing.badge() != Badge.RESULT || runs >= RunGoal.MAX_RUNS) {
       return standing;
     }
     // four times the runs halve an interval
     return Standing.of(
         standing.badge(),
         standing.reason(),
-        NextRun.withRuns(result, Math.min(Plan.MAX_RUNS, 4 * runs)));
+        NextRun.withRuns(result, Math.min(RunGoal.MAX_RUNS, 4 * runs)));
   }
 
   /** A generator whose virtual machine is paused sends late, however light its load is. */
@@ -203,7 +206,7 @@ final class Standings {
         .flatMap(run -> run.observations().flatMap(Observations::machineUse).stream())
         .map(MachineUse::stolenPct)
         .max(Double::compare)
-        .filter(pct -> pct >= CapacitySentences.NOTABLE_STEAL_POINTS)
+        .filter(pct -> pct >= NOTABLE_STEAL_POINTS)
         .map(
             pct ->
                 "The generator's machine had up to "

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.ComparedKey;
@@ -90,6 +91,11 @@ public record Summary(
   /** Summarizes a comparison of the given results, without targets. */
   public static Summary of(Comparison comparison, List<BenchResult> results) {
     return new Summarizer(results, comparison, List.of()).summary();
+  }
+
+  /** The changes that the first screen of such a result shows; only an ordinary run has any. */
+  public List<HeadlineChange> shownChanges(ResultKind kind) {
+    return kind == ResultKind.RUN ? headline.changes() : List.of();
   }
 
   /** Returns a copy with another suggested command, which may be empty. */

@@ -22,7 +22,7 @@ import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.common.internal.Groups;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.metric.MetricNames;
 import org.etcdbench.report.summary.internal.trend.TrendFinding;
 import org.etcdbench.report.summary.internal.trend.WindowText;
 import org.etcdbench.report.trend.TestBed;
@@ -169,7 +169,7 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
 
   /** The size of the change in each metric, such as {@code requests/s -20 to -21%}. */
   private static String by(List<TrendFinding> parts) {
-    return Groups.by(parts, part -> name(part.series().metric())).entrySet().stream()
+    return Groups.by(parts, part -> MetricNames.of(part.series().metric())).entrySet().stream()
         .map(metric -> metric.getKey() + " " + range(metric.getValue()))
         .collect(Collectors.joining(", "));
   }
@@ -182,14 +182,6 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
     String least = Units.signed(smallest.changePct(), smallest.decimals());
     String most = Units.signed(largest.changePct(), largest.decimals());
     return (least.equals(most) ? most : least + " to " + most) + "%";
-  }
-
-  /** The display name of a metric, such as {@code p99}. */
-  public static String name(Metric metric) {
-    if (metric.unit() == Metric.Unit.NS) {
-      return metric.name().replace("latency.", "").replace('.', ' ');
-    }
-    return isCapacity(metric) || metric.cost().isPresent() ? metric.name() : "requests/s";
   }
 
   private static String events(List<TrendFinding> parts) {
@@ -212,10 +204,6 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
         .toList();
   }
 
-  private static boolean isCapacity(Metric metric) {
-    return "capacity".equals(metric.name());
-  }
-
   private static Optional<MemberCpus> quota(Trend trend, TestBed bed) {
     TestBed alone = new TestBed(bed.profile(), bed.where(), OptionalInt.empty());
     return trend.results().stream()
@@ -234,7 +222,7 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
     if (sizes) {
       elsewhere.add(ScenarioKey.MEMBERS);
     }
-    if (current.stream().anyMatch(series -> isCapacity(series.metric()))) {
+    if (current.stream().anyMatch(series -> MetricNames.isCapacity(series.metric()))) {
       elsewhere.addAll(Set.of(ScenarioKey.RATE, ScenarioKey.ARRIVAL, ScenarioKey.CONNS));
     }
     RowWords words = RowWords.of(all, elsewhere);

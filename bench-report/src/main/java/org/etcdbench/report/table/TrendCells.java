@@ -3,7 +3,7 @@ package org.etcdbench.report.table;
 import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.internal.Units;
-import org.etcdbench.report.summary.TrendAnswer;
+import org.etcdbench.report.metric.MetricNames;
 import org.etcdbench.report.summary.TrendRow;
 
 /** The headings and cells of a trend's summary table. */
@@ -20,7 +20,7 @@ public final class TrendCells {
     return rows.get(0)
         .latency()
         .filter(series -> !series.paired())
-        .map(series -> TrendAnswer.name(series.metric()));
+        .map(series -> MetricNames.of(series.metric()));
   }
 
   /** The latest latency level in milliseconds. */

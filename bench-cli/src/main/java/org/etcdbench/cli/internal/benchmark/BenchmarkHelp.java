@@ -9,6 +9,7 @@ import org.etcdbench.cli.internal.help.HelpSection;
 import org.etcdbench.cli.internal.help.HelpSection.Row;
 import org.etcdbench.cli.internal.help.OptionHelp;
 import org.etcdbench.cli.options.Heading;
+import org.etcdbench.cli.options.ProfileNames;
 import org.etcdbench.report.internal.benchmark.Flag;
 import org.etcdbench.report.internal.benchmark.Subcommand;
 
@@ -56,7 +57,7 @@ public final class BenchmarkHelp {
               "--put-rate=50",
               "--watchers-per-stream=100"),
           new Topic(
-              Translator.TABLE,
+              ProfileNames.TABLE,
               "Run seven tests of writes and reads, with 1 and 100 clients",
               "--runs=5",
               "--total=2000"));
@@ -75,7 +76,7 @@ public final class BenchmarkHelp {
   /** A subcommand, with the flags of an example for an existing cluster and for a local one. */
   private record Topic(String word, String purpose, String existingExample, String localExample) {
     boolean isTable() {
-      return word.equals(Translator.TABLE);
+      return word.equals(ProfileNames.TABLE);
     }
 
     Subcommand subcommand() {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.cli.options.ProfileNames;
 import org.etcdbench.core.internal.GoDuration;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.Data;
@@ -18,9 +19,6 @@ import org.etcdbench.report.internal.benchmark.Subcommand;
 
 /** Translates a subcommand of etcd's {@code benchmark} into a profile. */
 public final class Translator {
-  /** The subcommand that runs the seven tests of a typical hand-made table. */
-  public static final String TABLE = "table";
-
   /** The value size on etcd's performance page. */
   static final int USUAL_VALUE_BYTES = 256;
 
@@ -97,10 +95,10 @@ public final class Translator {
         arguments.subcommand().label(), List.of(test), arguments.isSet(Flag.TARGET_LEADER));
   }
 
-  /** Translates {@link #TABLE}, whose arguments are those of {@code put}. */
+  /** Translates {@link #ProfileNames.TABLE}, whose arguments are those of {@code put}. */
   public static Translation ofTable(Arguments arguments, Setup setup) {
     Translator self = new Translator(arguments, setup);
-    return self.finish(TABLE, self.table(), true);
+    return self.finish(ProfileNames.TABLE, self.table(), true);
   }
 
   private Translation finish(String name, List<Map<String, String>> tests, boolean allMembers) {

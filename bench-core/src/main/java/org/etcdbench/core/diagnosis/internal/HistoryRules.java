@@ -88,8 +88,7 @@ public final class HistoryRules {
     boolean leader =
         metric == LatencyMetric.WAL_SYNC && leads != null && leads[excess.main().from()] == 1;
     String more = peak + (leader ? " That member was the leader." : "");
-    metric
-        .judge(Source.PROMETHEUS, member, typical, excess.when(history))
+    LatencyRules.judge(metric, Source.PROMETHEUS, member, typical, excess.when(history))
         .ifPresent(problem -> add(problem.withEach(one -> one.followedBy(more)), excess));
   }
 

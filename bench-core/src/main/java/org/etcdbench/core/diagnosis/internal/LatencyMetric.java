@@ -2,10 +2,7 @@ package org.etcdbench.core.diagnosis.internal;
 
 import com.google.common.primitives.ImmutableDoubleArray;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.DoubleStream;
-import org.etcdbench.core.fault.internal.Fault;
-import org.etcdbench.core.fault.internal.Severity;
 import org.etcdbench.core.internal.Units;
 
 /**
@@ -13,20 +10,10 @@ import org.etcdbench.core.internal.Units;
  * the alerts in its {@code contrib/mixin}.
  */
 public enum LatencyMetric {
-  WAL_SYNC(
-      "etcd_disk_wal_fsync_duration_seconds", "WAL syncs", doubling(1, 14), 10, Fault.SLOW_DISK),
-  COMMIT(
-      "etcd_disk_backend_commit_duration_seconds",
-      "backend commits",
-      doubling(1, 14),
-      25,
-      Fault.SLOW_DISK),
+  WAL_SYNC("etcd_disk_wal_fsync_duration_seconds", "WAL syncs", doubling(1, 14), 10),
+  COMMIT("etcd_disk_backend_commit_duration_seconds", "backend commits", doubling(1, 14), 25),
   ROUND_TRIP(
-      "etcd_network_peer_round_trip_time_seconds",
-      "peer round trips",
-      doubling(0.1, 16),
-      150,
-      Fault.SLOW_NETWORK),
+      "etcd_network_peer_round_trip_time_seconds", "peer round trips", doubling(0.1, 16), 150),
   /**
    * Exists only with {@code --metrics=extensive}, and has the Prometheus client's default buckets.
    */
@@ -34,14 +21,11 @@ public enum LatencyMetric {
       "grpc_server_handling_seconds",
       "requests",
       ImmutableDoubleArray.of(5, 10, 25, 50, 100, 250, 500, 1000, 2500, 5000, 10_000),
-      150,
-      Fault.SLOW_REQUESTS);
+      150);
 
   /** The methods that clients wait for. Maintenance and streams take long by design. */
   public static final List<String> CLIENT_METHODS =
       List.of("Range", "Put", "DeleteRange", "Txn", "LeaseGrant", "LeaseRevoke");
-
-  private static final double CRITICAL_SYNC_MS = 1000;
 
   /** With fewer observations, the p99 is just the slowest one. */
   public static final int MIN_SAMPLES = 100;
@@ -50,15 +34,12 @@ public enum LatencyMetric {
   private final String noun;
   private final ImmutableDoubleArray boundsMs;
   private final int limitMs;
-  private final Fault fault;
 
-  LatencyMetric(
-      String metric, String noun, ImmutableDoubleArray boundsMs, int limitMs, Fault fault) {
+  LatencyMetric(String metric, String noun, ImmutableDoubleArray boundsMs, int limitMs) {
     this.metric = metric;
     this.noun = noun;
     this.boundsMs = boundsMs;
     this.limitMs = limitMs;
-    this.fault = fault;
   }
 
   private static ImmutableDoubleArray doubling(double firstMs, int count) {
@@ -78,7 +59,7 @@ public enum LatencyMetric {
     }
 
     /** The text for the highest of several values. */
-    String atWorst() {
+    public String atWorst() {
       return (fromMs == 0 ? "always " : "at worst ") + text();
     }
 
@@ -117,29 +98,7 @@ public enum LatencyMetric {
   }
 
   /** Whether the whole bucket lies above the limit. */
-  boolean exceeds(Range p99) {
+  public boolean exceeds(Range p99) {
     return p99.fromMs() >= limitMs;
-  }
-
-  /**
-   * Judges a p99; empty if it is within the limit. A bucket that contains the limit is a note.
-   *
-   * @param period completes the sentence, as in {@code since the start}
-   */
-  Optional<Problem> judge(Source source, String member, Range p99, String period) {
-    if (p99.toMs() <= limitMs) {
-      return Optional.empty();
-    }
-    String evidence =
-        "On %s, the p99 of %s was %s %s; the limit is %s ms."
-            .formatted(member, noun, p99.text(), period, limitMs);
-    Problem problem = Problem.of(fault, source.on(member, Signal.of(this), p99.fromMs(), evidence));
-    return Optional.of(
-        exceeds(p99)
-            ? problem.as(
-                this == WAL_SYNC && p99.fromMs() >= CRITICAL_SYNC_MS
-                    ? Severity.CRITICAL
-                    : Severity.WARNING)
-            : problem.as(Severity.NOTE).titled("the p99 of " + noun + " is near its limit"));
   }
 }

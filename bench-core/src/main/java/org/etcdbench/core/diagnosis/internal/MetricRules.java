@@ -193,7 +193,8 @@ public final class MetricRules {
     boolean judged = false;
     for (Period period : periods) {
       Optional<LatencyMetric.Range> p99 = period.counts().p99(metric);
-      p99.flatMap(range -> metric.judge(Source.METRICS, member, range, period.words()))
+      p99.flatMap(
+              range -> LatencyRules.judge(metric, Source.METRICS, member, range, period.words()))
           .ifPresent(found::add);
       p99.ifPresent(range -> p99s.put(metric, range));
       judged |= p99.isPresent();

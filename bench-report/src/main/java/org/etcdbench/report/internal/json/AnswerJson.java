@@ -9,7 +9,6 @@ import java.util.List;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResumedStop;
 import org.etcdbench.report.compare.internal.ResumedStops;
-import org.etcdbench.report.internal.view.Views;
 import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.summary.HeadlineChange;
 import org.etcdbench.report.summary.Objective;
@@ -22,7 +21,7 @@ public final class AnswerJson {
 
   /** Adds the headline and the targets of a result with this summary. */
   public static void put(ObjectNode object, BenchResult result, Summary summary) {
-    putHeadline(object, Views.headline(result, summary));
+    putHeadline(object, summary.shownChanges(result.kind()));
     putTargets(object, summary.objectives());
     putResumedStops(object, List.of(result));
   }

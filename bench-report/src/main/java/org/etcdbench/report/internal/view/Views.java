@@ -17,7 +17,6 @@ import org.etcdbench.report.internal.view.run.RunView;
 import org.etcdbench.report.internal.view.summary.SummaryView;
 import org.etcdbench.report.internal.view.summary.SweepCurves;
 import org.etcdbench.report.summary.DisturbAnswer;
-import org.etcdbench.report.summary.HeadlineChange;
 import org.etcdbench.report.summary.StorageAnswer;
 import org.etcdbench.report.summary.Summary;
 
@@ -55,11 +54,6 @@ public final class Views {
                     context.summary()))
         .withContext(SummaryView.context(result))
         .plus(() -> sections);
-  }
-
-  /** The changes that the result's first screen shows; empty for a {@link #specialized} view. */
-  public static List<HeadlineChange> headline(BenchResult result, Summary summary) {
-    return specialized(result).isEmpty() ? summary.headline().changes() : List.of();
   }
 
   /** The view of a capacity, storage or disturb result; empty for an ordinary run. */

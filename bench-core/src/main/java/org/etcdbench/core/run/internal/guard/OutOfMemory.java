@@ -4,21 +4,10 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.internal.HeapReserve;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.observe.Trouble;
-import org.etcdbench.core.result.Finding;
-import org.etcdbench.core.result.RunResult;
 
 /** How an experiment reports that the load generator ran out of memory. */
 public final class OutOfMemory {
-  /** Marks the run that was stopped. The experiment's failure gives the remedy. */
-  public static final Finding FINDING =
-      new Finding(Finding.Code.RUN_FAILED, "the load generator's heap was full");
-
   private OutOfMemory() {}
-
-  /** Whether this run was stopped because the heap was full. */
-  public static boolean stopped(RunResult run) {
-    return run.findings().contains(FINDING);
-  }
 
   static Trouble trouble() {
     return new Trouble(Trouble.Kind.OUT_OF_MEMORY, sentence());

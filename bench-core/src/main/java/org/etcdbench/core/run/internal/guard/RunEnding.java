@@ -15,6 +15,13 @@ import org.etcdbench.core.result.RunResult;
  * host or a full heap.
  */
 public record RunEnding(RunResult run) {
+  /**
+   * Marks a run that was stopped because the heap was full. The experiment's failure gives the
+   * remedy.
+   */
+  public static final Finding OUT_OF_MEMORY =
+      new Finding(Code.RUN_FAILED, "the load generator's heap was full");
+
   /** What members cause when they end. */
   private static final Set<Code> OF_ENDING_MEMBERS =
       EnumSet.of(Code.MEMBER_LOST, Code.MEMBER_LAGS, Code.NO_ANSWER, Code.RUN_FAILED);
@@ -30,7 +37,12 @@ public record RunEnding(RunResult run) {
 
   /** Whether something other than the cluster ended the run early. */
   public boolean cutShort() {
-    return lostHost() || OutOfMemory.stopped(run) || has(Code.INTERRUPTED);
+    return lostHost() || outOfMemory() || has(Code.INTERRUPTED);
+  }
+
+  /** Whether this run was stopped because the heap was full. */
+  public boolean outOfMemory() {
+    return run.findings().contains(OUT_OF_MEMORY);
   }
 
   /** The findings that the early end does not explain. */
@@ -52,15 +64,13 @@ public record RunEnding(RunResult run) {
 
   /** The measured iterations whose errors the early end does not explain. */
   public List<IterationResult> iterationsWithOwnErrors() {
-    return lostHost() || reachedMembers() || OutOfMemory.stopped(run)
-        ? wholeIterations()
-        : run.measured();
+    return lostHost() || reachedMembers() || outOfMemory() ? wholeIterations() : run.measured();
   }
 
   private boolean explains(int index) {
     Finding finding = run.findings().get(index);
     Code code = finding.code();
-    if (code == Code.INTERRUPTED || finding.equals(OutOfMemory.FINDING)) {
+    if (code == Code.INTERRUPTED || finding.equals(OUT_OF_MEMORY)) {
       return true;
     }
     if (lostHost()) {

@@ -41,7 +41,7 @@ import org.etcdbench.core.run.ObserveSettings;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.StopRules;
 import org.etcdbench.core.run.internal.guard.GuardMonitor;
-import org.etcdbench.core.run.internal.guard.OutOfMemory;
+import org.etcdbench.core.run.internal.guard.RunEnding;
 import org.etcdbench.core.run.internal.guard.RunGuards;
 import org.etcdbench.core.run.internal.load.ActiveLoad;
 import org.etcdbench.core.run.internal.load.DriverOpener;
@@ -523,7 +523,7 @@ final class ScenarioRun {
   private static Finding finding(Step step, StopReason reason, ClusterWatch watch) {
     if (reason.kind() == StopReason.Kind.CLUSTER
         && watch.trouble().orElseThrow().kind() == Trouble.Kind.OUT_OF_MEMORY) {
-      return OutOfMemory.FINDING;
+      return RunEnding.OUT_OF_MEMORY;
     }
     String when = step.kind() == Kind.WARMUP ? "during warm-up: " : "";
     return new Finding(code(reason.kind(), watch), when + reason.message());

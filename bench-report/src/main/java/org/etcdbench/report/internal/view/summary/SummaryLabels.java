@@ -14,12 +14,12 @@ import org.etcdbench.report.digits.ComparedFigures;
 import org.etcdbench.report.internal.doc.ChangeCells;
 import org.etcdbench.report.internal.doc.Table.Cell;
 import org.etcdbench.report.internal.doc.Tone;
+import org.etcdbench.report.metric.MetricNames;
 import org.etcdbench.report.summary.Change;
 import org.etcdbench.report.summary.Figures;
 import org.etcdbench.report.summary.Mark;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.TestRow;
-import org.etcdbench.report.summary.TrendAnswer;
 
 /** Labels and cells that the summary's tables and bars share. */
 public final class SummaryLabels {
@@ -60,7 +60,7 @@ public final class SummaryLabels {
 
   /** The short name of the summary's latency metric, such as {@code p99}. */
   static String latency(Summary summary) {
-    return TrendAnswer.name(summary.latency());
+    return MetricNames.of(summary.latency());
   }
 
   /**

@@ -11,6 +11,7 @@ import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.doc.Table.Head;
 import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.metric.MetricNames;
 import org.etcdbench.report.summary.TrendAnswer;
 import org.etcdbench.report.summary.internal.trend.TrendFinding;
 import org.etcdbench.report.trend.TrendPoint;
@@ -47,7 +48,7 @@ final class FindingTable {
     return new Table.Line(
         false,
         List.of(
-            Table.Cell.of("  " + TrendAnswer.name(metric)),
+            Table.Cell.of("  " + MetricNames.of(metric)),
             Table.Cell.of(TrendHistory.text(finding.series(), finding.before())),
             Table.Cell.of(TrendHistory.text(finding.series(), finding.after())),
             change(finding),

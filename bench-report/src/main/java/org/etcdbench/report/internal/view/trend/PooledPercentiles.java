@@ -11,7 +11,7 @@ import org.etcdbench.core.result.ScenarioSummary;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.report.common.internal.Groups;
 import org.etcdbench.report.metric.Metric;
-import org.etcdbench.report.summary.TrendAnswer;
+import org.etcdbench.report.metric.MetricNames;
 import org.etcdbench.report.trend.Trend;
 import org.etcdbench.report.trend.TrendPoint;
 import org.etcdbench.report.trend.TrendSeries;
@@ -33,7 +33,7 @@ final class PooledPercentiles {
         + Words.list(
             Groups.map(
                 pooled,
-                series -> TrendAnswer.name(series.metric()),
+                series -> MetricNames.of(series.metric()),
                 (name, tests) -> name + " of " + Units.count(tests.size(), "test")))
         + ". One run has too few requests, so gate does not check that.";
   }

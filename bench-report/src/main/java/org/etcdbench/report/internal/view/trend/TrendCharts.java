@@ -10,6 +10,7 @@ import org.etcdbench.report.chart.TrendChart;
 import org.etcdbench.report.chart.Unit;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.internal.doc.Figure;
+import org.etcdbench.report.metric.MetricNames;
 import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.summary.TrendAnswer;
 import org.etcdbench.report.summary.internal.trend.TrendFinding;
@@ -40,7 +41,7 @@ final class TrendCharts {
               finding.worse() ? Call.WORSE : Call.BETTER));
     }
     return new Figure(
-        chart(TrendAnswer.name(series.metric()), series, changes),
+        chart(MetricNames.of(series.metric()), series, changes),
         "trend-headline",
         RowWords.capitalized(test));
   }

@@ -12,8 +12,8 @@ import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.internal.doc.BarTable;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.metric.MetricNames;
 import org.etcdbench.report.metric.Metrics;
-import org.etcdbench.report.summary.TrendAnswer;
 import org.etcdbench.report.summary.TrendRow;
 import org.etcdbench.report.summary.internal.trend.TrendFinding;
 import org.etcdbench.report.table.TrendCells;
@@ -38,7 +38,7 @@ final class TrendOverview {
             line ->
                 new Heading(
                     line.row().bed(),
-                    TrendCharts.title(TrendAnswer.name(line.series().metric()), line.series())))
+                    TrendCharts.title(MetricNames.of(line.series().metric()), line.series())))
         .forEach(
             (heading, own) ->
                 tables.add(table(severalBeds ? heading.bed().label() : "", heading.metric(), own)));

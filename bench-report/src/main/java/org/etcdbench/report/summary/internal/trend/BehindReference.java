@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.report.common.internal.Groups;
-import org.etcdbench.report.gate.Tolerances;
+import org.etcdbench.report.metric.DefaultTolerances;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.internal.SideBySide;
 import org.etcdbench.report.stats.internal.Holm;
@@ -20,8 +20,6 @@ import org.etcdbench.report.trend.internal.PairRatio;
 public final class BehindReference {
   /** The gate's family-wise significance level for pairs. */
   private static final double ALPHA = 0.05;
-
-  private static final Tolerances DEFAULTS = Tolerances.parse(List.of());
 
   private BehindReference() {}
 
@@ -65,7 +63,7 @@ public final class BehindReference {
     return builds
         .filter(any -> series.metric().unit() != Metric.Unit.BYTES)
         .map(together -> together.tolerance(series.scenario()))
-        .orElseGet(() -> DEFAULTS.of(series.metric()));
+        .orElseGet(() -> DefaultTolerances.of(series.metric(), DefaultTolerances.USUAL));
   }
 
   private static TrendPoint latest(TrendSeries series) {
