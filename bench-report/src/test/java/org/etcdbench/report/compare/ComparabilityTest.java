@@ -17,7 +17,7 @@ import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.internal.ScenarioBuilder;
-import org.etcdbench.report.imported.ImportedSamples;
+import org.etcdbench.report.format.StoredImport;
 import org.junit.jupiter.api.Test;
 
 class ComparabilityTest {
@@ -109,7 +109,7 @@ class ComparabilityTest {
   @Test
   void namesTheKeysThatKeepAllRowsApart() {
     BenchResult ours = result(HERE, put(DriverKind.LEAN));
-    BenchResult imported = ImportedSamples.twoSizes();
+    BenchResult imported = StoredImport.twoSizes();
     Comparability comparability = of(BY_RESULT, imported, ours);
 
     assertThat(comparability.nothingShared())

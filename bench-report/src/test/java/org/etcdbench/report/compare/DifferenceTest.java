@@ -13,7 +13,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.compare.Difference.Shown;
-import org.etcdbench.report.imported.ImportedSamples;
+import org.etcdbench.report.format.StoredImport;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.RatioEstimate;
@@ -125,7 +125,7 @@ class DifferenceTest {
   @Test
   void saysWhyThereIsNone() {
     ScenarioResult unmeasured = ResultParts.row(PUT, List.of(), new Verdict(List.of()));
-    List<ScenarioResult> imported = ImportedSamples.twoSizes().scenarios();
+    List<ScenarioResult> imported = StoredImport.twoSizes().scenarios();
 
     assertThat(difference(unmeasured, row(1, 5, 1), true).whyNot())
         .isEqualTo("nothing was measured");

@@ -22,6 +22,7 @@ import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.internal.ScenarioBuilder;
+import org.etcdbench.report.format.StoredImport;
 import org.etcdbench.report.imported.ImportedSamples;
 import org.junit.jupiter.api.Test;
 
@@ -173,7 +174,7 @@ class SizeSentencesTest {
 
   @Test
   void statesNothingThatAnImportedTableDoesNotSay() {
-    List<String> texts = texts(ImportedSamples.twoSizes());
+    List<String> texts = texts(StoredImport.twoSizes());
 
     assertThat(texts)
         .anyMatch(

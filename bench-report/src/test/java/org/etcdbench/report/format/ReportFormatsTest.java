@@ -24,7 +24,6 @@ import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.internal.ScenarioBuilder;
-import org.etcdbench.report.imported.ImportedSamples;
 import org.etcdbench.report.metric.Metrics;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -172,7 +171,7 @@ public class ReportFormatsTest {
       case "troubled" -> troubled();
       case "drivers" -> drivers();
       case "rates" -> rates();
-      case "imported" -> ImportedSamples.twoSizes();
+      case "imported" -> StoredImport.twoSizes();
       default -> ResultSamples.twoSizes();
     };
   }

@@ -11,7 +11,8 @@ import java.nio.file.Path;
 
 /** Reads golden files, or rewrites them when run with {@code -Dgolden.write}. */
 public final class Resources {
-  private static final Path SOURCES = Path.of("src/test/resources/org/etcdbench/report/format");
+  private static final Path SOURCES =
+      Path.of("../bench-report/src/test/resources/org/etcdbench/report/format");
 
   private Resources() {}
 

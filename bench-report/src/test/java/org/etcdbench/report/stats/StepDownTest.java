@@ -25,7 +25,8 @@ class StepDownTest {
               .toList();
       double[] own = figures.stream().mapToDouble(StepDownTest::ownP).toArray();
 
-      assertThat(StepDown.adjusted(figures)).containsExactly(Holm.adjusted(own), within(EXACT));
+      assertThat(StepDown.adjusted(figures))
+          .containsExactly(ReferenceHolm.adjusted(own), within(EXACT));
     }
   }
 
@@ -37,7 +38,7 @@ class StepDownTest {
         figures.add(figure("all", scores(5, 1), scores(5, 1 + 0.03 * figure)));
       }
       double[] own = figures.stream().mapToDouble(StepDownTest::ownP).toArray();
-      double[] holm = Holm.adjusted(own);
+      double[] holm = ReferenceHolm.adjusted(own);
       double[] adjusted = StepDown.adjusted(figures);
 
       for (int figure = 0; figure < own.length; figure++) {

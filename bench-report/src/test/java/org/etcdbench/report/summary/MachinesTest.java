@@ -79,7 +79,7 @@ class MachinesTest {
 
     MemberCpus cpus = machine.select(plan.cpuDemand());
     PlannedRuns planned = PlannedRuns.of(plan, cpus);
-    Summary summary = Summary.of(SizeSamples.of(cpus, planned));
+    Summary summary = Summary.of(PlannedSamples.of(cpus, planned));
 
     assertThat(cpus.method()).as(name).isEqualTo(method);
     assertThat(cpus.share()).isEqualTo(shareCpus);
@@ -103,7 +103,7 @@ class MachinesTest {
   void aMachineWithoutPinningOrCpuTimeGivesMeasurements() throws ProfileException {
     PlannedRuns planned = PlannedRuns.only(quick());
 
-    Summary summary = Summary.of(SizeSamples.withoutCpuTime(planned));
+    Summary summary = Summary.of(PlannedSamples.withoutCpuTime(planned));
 
     assertThat(summary.headline().changes())
         .extracting(HeadlineChange::basis)

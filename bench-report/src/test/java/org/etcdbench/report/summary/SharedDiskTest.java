@@ -110,7 +110,7 @@ class SharedDiskTest {
         Profiles.parse(
             "quick", BuiltInProfiles.text("quick").orElseThrow(), List.of(), MemberNames.ours());
     BenchResult syncing =
-        SizeSamples.of(SizeSamples.QUOTA, PlannedRuns.of(plan, SizeSamples.QUOTA));
+        PlannedSamples.of(SizeSamples.QUOTA, PlannedRuns.of(plan, SizeSamples.QUOTA));
     BenchResult without =
         SizeSamples.withoutSyncsInExtraRuns(SizeSamples.QUOTA, syncing.scenarios());
 

@@ -22,7 +22,7 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.scenario.internal.ScenarioBuilder;
-import org.etcdbench.report.imported.ImportedSamples;
+import org.etcdbench.report.format.StoredImport;
 import org.etcdbench.report.summary.Standing.Badge;
 import org.junit.jupiter.api.Test;
 
@@ -255,7 +255,7 @@ class SummaryTest {
 
   @Test
   void importedFiguresArePreliminary() {
-    Summary summary = Summary.of(ImportedSamples.twoSizes());
+    Summary summary = Summary.of(StoredImport.twoSizes());
 
     assertThat(summary.title())
         .isEqualTo("etcd 3.5.16, imported results: 7 members compared with 3");

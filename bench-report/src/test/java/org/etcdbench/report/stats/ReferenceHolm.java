@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** A reference implementation of Holm's adjustment (1979), for checking {@link StepDown}. */
-final class Holm {
-  private Holm() {}
+final class ReferenceHolm {
+  private ReferenceHolm() {}
 
   /** Returns the adjusted p-values in input order. */
   static double[] adjusted(double... p) {
