@@ -30,10 +30,14 @@
     <module>bench-bom/vertx</module>
     <module>bench-bom/jetcd</module>
     <module>bench-bom/junit</module>
+    <module>bench-model</module>
+    <module>bench-cluster</module>
     <module>bench-core</module>
     <module>bench-report</module>
     <module>bench-api</module>
     <module>bench-junit</module>
+    <module>bench-diagnose</module>
+    <module>bench-import</module>
     <module>bench-bom</module>
     <module>bench-cli</module>
     <module>bench-dist</module>
@@ -69,12 +73,14 @@
     <!-- what a test prints goes to a file next to its report -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!--
-      The Javadoc spans the library's modules, so that its links work. The paths of bench-core and
-      bench-report are too deep to find a type by its name: Javadoc 17 crashes on the source of a
-      record that has nested types and no page.
+      The Javadoc of bench-api and bench-junit spans the library's modules, so that its links work;
+      the other modules have only the pages of bench-model. The paths of bench-model and bench-report
+      are too deep to find a type by its name: Javadoc 17 crashes on the source of a record that has
+      nested types and no page.
     -->
-    <javadoc.sources>../bench-core/src/main/java/org/etcdbench:../bench-report/src/main/java/org/etcdbench:../bench-api/src/main/java:../bench-junit/src/main/java</javadoc.sources>
-    <javadoc.overview>../bench-api/src/main/javadoc/overview.html</javadoc.overview>
+    <javadoc.sources>../bench-model/src/main/java/org/etcdbench</javadoc.sources>
+    <javadoc.librarySources>../bench-model/src/main/java/org/etcdbench:../bench-report/src/main/java/org/etcdbench:../bench-api/src/main/java:../bench-junit/src/main/java</javadoc.librarySources>
+    <javadoc.overview>../bench-model/src/main/javadoc/overview.html</javadoc.overview>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- a fixed stamp makes the jars reproducible -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -150,7 +156,61 @@
       </dependency>
       <dependency>
         <groupId>org.etcdbench</groupId>
+        <artifactId>bench-model</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.etcdbench</groupId>
+        <artifactId>bench-model</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>org.etcdbench</groupId>
+        <artifactId>bench-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.etcdbench</groupId>
+        <artifactId>bench-cluster</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>org.etcdbench</groupId>
+        <artifactId>bench-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.etcdbench</groupId>
+        <artifactId>bench-core</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>org.etcdbench</groupId>
+        <artifactId>bench-report</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.etcdbench</groupId>
+        <artifactId>bench-report</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>org.etcdbench</groupId>
         <artifactId>bench-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.etcdbench</groupId>
+        <artifactId>bench-diagnose</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.etcdbench</groupId>
+        <artifactId>bench-import</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -185,22 +245,6 @@
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
         <version>${errorprone-annotations.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.etcdbench</groupId>
-        <artifactId>bench-core</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.etcdbench</groupId>
-        <artifactId>bench-core</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-      </dependency>
-      <dependency>
-        <groupId>org.etcdbench</groupId>
-        <artifactId>bench-report</artifactId>
-        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.etcd</groupId>
@@ -715,6 +759,12 @@
               </oldVersions>
               <newVersions>
                 <file implementation="japicmp.maven.ConfigurationFile">
+                  <path>bench-model/target/bench-model-${project.version}.jar</path>
+                </file>
+                <file implementation="japicmp.maven.ConfigurationFile">
+                  <path>bench-cluster/target/bench-cluster-${project.version}.jar</path>
+                </file>
+                <file implementation="japicmp.maven.ConfigurationFile">
                   <path>bench-core/target/bench-core-${project.version}.jar</path>
                 </file>
                 <file implementation="japicmp.maven.ConfigurationFile">
@@ -837,20 +887,24 @@
                     <exclude>core/scenario/DatabaseQuota.java</exclude>
                     <exclude>core/scenario/Durations.java</exclude>
                     <exclude>core/scenario/EtcdArgs.java</exclude>
+                    <exclude>core/scenario/Identifiers.java</exclude>
                     <exclude>core/scenario/MemberDelays.java</exclude>
                     <exclude>core/scenario/MemberMachine.java</exclude>
+                    <exclude>core/scenario/OperationRows.java</exclude>
                     <exclude>core/scenario/Pairing.java</exclude>
                     <exclude>core/scenario/PeerDelay.java</exclude>
+                    <exclude>core/scenario/PerMemberServers.java</exclude>
                     <exclude>core/scenario/Quantities.java</exclude>
+                    <exclude>core/scenario/ScenarioBuilder.java</exclude>
                     <exclude>core/scenario/ShortestLease.java</exclude>
                     <exclude>core/scenario/SteadyLoads.java</exclude>
                     <exclude>core/scenario/WhatIf.java</exclude>
                   </sourceFileExcludes>
                   <additionalDependencies>
-                    <!-- the types without a page, for the Javadoc of bench-core itself -->
+                    <!-- the types without a page, for the Javadoc of bench-model itself -->
                     <additionalDependency>
                       <groupId>org.etcdbench</groupId>
-                      <artifactId>bench-core</artifactId>
+                      <artifactId>bench-model</artifactId>
                       <version>${project.version}</version>
                     </additionalDependency>
                     <!-- what bench-junit imports; these are not resolved transitively -->

@@ -14,6 +14,11 @@
   <name>bench-api</name>
   <description>Java library for running etcd benchmarks</description>
 
+  <properties>
+    <javadoc.sources>${javadoc.librarySources}</javadoc.sources>
+    <javadoc.overview>../bench-api/src/main/javadoc/overview.html</javadoc.overview>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.etcdbench</groupId>
@@ -25,7 +30,33 @@
     </dependency>
     <dependency>
       <groupId>org.etcdbench</groupId>
+      <artifactId>bench-cluster</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.etcdbench</groupId>
+      <artifactId>bench-model</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.etcdbench</groupId>
+      <artifactId>bench-model</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.etcdbench</groupId>
+      <artifactId>bench-cluster</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.etcdbench</groupId>
       <artifactId>bench-core</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.etcdbench</groupId>
+      <artifactId>bench-report</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
@@ -57,7 +88,7 @@
             </goals>
             <configuration>
               <generateGitPropertiesFile>true</generateGitPropertiesFile>
-              <generateGitPropertiesFilename>${project.build.outputDirectory}/org/etcdbench/api/internal/git.properties</generateGitPropertiesFilename>
+              <generateGitPropertiesFilename>${project.build.outputDirectory}/org/etcdbench/runner/git.properties</generateGitPropertiesFilename>
               <includeOnlyProperties>
                 <property>git.commit.id.abbrev</property>
                 <property>git.commit.time</property>

@@ -27,6 +27,16 @@
       </dependency>
       <dependency>
         <groupId>org.etcdbench</groupId>
+        <artifactId>bench-model</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.etcdbench</groupId>
+        <artifactId>bench-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.etcdbench</groupId>
         <artifactId>bench-core</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -10,13 +10,7 @@
   </parent>
   <artifactId>bench-core</artifactId>
   <name>bench-core</name>
-  <description>Profiles, clusters, load generation and results</description>
-
-  <properties>
-    <!-- bench-api is built later, so the Javadoc has only the packages of bench-core -->
-    <javadoc.sources>../bench-core/src/main/java/org/etcdbench</javadoc.sources>
-    <javadoc.overview>../bench-core/src/main/javadoc/overview.html</javadoc.overview>
-  </properties>
+  <description>The harness: profiles, load generation, runs, capacity searches and disturbances</description>
 
   <dependencies>
     <dependency>
@@ -25,6 +19,15 @@
       <version>${project.version}</version>
       <type>pom</type>
     </dependency>
+    <dependency>
+      <groupId>org.etcdbench</groupId>
+      <artifactId>bench-model</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.etcdbench</groupId>
+      <artifactId>bench-cluster</artifactId>
+    </dependency>
+    <!-- declared here too, so that a project's older versions of these libraries are no nearer -->
     <dependency>
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
@@ -63,6 +66,18 @@
       <artifactId>guava</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.etcdbench</groupId>
+      <artifactId>bench-model</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.etcdbench</groupId>
+      <artifactId>bench-cluster</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
       <version>1.5.9</version>
@@ -75,19 +90,6 @@
       <resource>
         <directory>src/main/resources</directory>
         <filtering>true</filtering>
-        <excludes>
-          <exclude>**/*.sh</exclude>
-        </excludes>
-      </resource>
-      <resource>
-        <directory>src/main/resources</directory>
-        <includes>
-          <include>**/*.sh</include>
-        </includes>
-      </resource>
-      <resource>
-        <directory>../profiles</directory>
-        <targetPath>org/etcdbench/core/text/built-in</targetPath>
       </resource>
     </resources>
     <plugins>
@@ -95,36 +97,11 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
-          <!-- the manual clock, the result samples and the contract tests serve the other modules' tests too -->
+          <!-- the simulated loads and the servers with known answers serve the other modules' tests too -->
           <execution>
             <goals>
               <goal>test-jar</goal>
             </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- for the integration tests of all modules -->
-            <id>downloads</id>
-            <phase>pre-integration-test</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>${skipTests}</skip>
-              <executable>${java.home}/bin/java</executable>
-              <classpathScope>test</classpathScope>
-              <arguments>
-                <argument>-classpath</argument>
-                <classpath></classpath>
-                <argument>org.etcdbench.core.tier.Downloads</argument>
-                <argument>${tests.tier}</argument>
-              </arguments>
-            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -30,7 +30,13 @@
     </dependency>
     <dependency>
       <groupId>org.etcdbench</groupId>
-      <artifactId>bench-core</artifactId>
+      <artifactId>bench-model</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.etcdbench</groupId>
+      <artifactId>bench-cluster</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -31,6 +31,10 @@
       <artifactId>bench-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.etcdbench</groupId>
+      <artifactId>bench-diagnose</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
     </dependency>

@@ -15,6 +15,8 @@
   <properties>
     <!-- these tests take less time than starting another process -->
     <tests.forks>1</tests.forks>
+    <javadoc.sources>${javadoc.librarySources}</javadoc.sources>
+    <javadoc.overview>../bench-api/src/main/javadoc/overview.html</javadoc.overview>
   </properties>
 
   <dependencies>
@@ -50,7 +52,7 @@
     </dependency>
     <dependency>
       <groupId>org.etcdbench</groupId>
-      <artifactId>bench-core</artifactId>
+      <artifactId>bench-model</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

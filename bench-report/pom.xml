@@ -10,16 +10,10 @@
   <name>bench-report</name>
   <description>Reports, comparisons and export formats for results</description>
 
-  <properties>
-    <!-- bench-api is built later, so the Javadoc has only the packages of bench-core -->
-    <javadoc.sources>../bench-core/src/main/java/org/etcdbench</javadoc.sources>
-    <javadoc.overview>../bench-core/src/main/javadoc/overview.html</javadoc.overview>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.etcdbench</groupId>
-      <artifactId>bench-core</artifactId>
+      <artifactId>bench-model</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.commons</groupId>
@@ -43,7 +37,7 @@
     </dependency>
     <dependency>
       <groupId>org.etcdbench</groupId>
-      <artifactId>bench-core</artifactId>
+      <artifactId>bench-model</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
@@ -72,7 +66,7 @@
               <!-- a separate directory, because the plugin empties the target package -->
               <targetDirectory>${project.build.directory}/jte-classes</targetDirectory>
               <contentType>Html</contentType>
-              <packageName>org.etcdbench.report.internal.write</packageName>
+              <packageName>org.etcdbench.report.write</packageName>
             </configuration>
           </execution>
         </executions>
@@ -96,6 +90,18 @@
                 </resource>
               </resources>
             </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <!-- the golden files and the samples serve the other modules' tests too -->
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
           </execution>
         </executions>
       </plugin>

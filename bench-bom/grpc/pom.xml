@@ -17,9 +17,9 @@
   <!--
     The last link of the chain that ../jetcd/pom.xml describes, which is all that bench-junit has.
 
-    It is also the parent of bench-core and bench-api, where these versions are nearer than those of
-    a project's jetcd: epoll needs its own version of Netty, and older versions of gRPC corrupt
-    messages with that Netty (https://github.com/grpc/grpc-java/issues/11284).
+    It is also the parent of bench-cluster, bench-core and bench-api, where these versions are nearer
+    than those of a project's jetcd: epoll needs its own version of Netty, and older versions of gRPC
+    corrupt messages with that Netty (https://github.com/grpc/grpc-java/issues/11284).
   -->
   <dependencies>
     <dependency>

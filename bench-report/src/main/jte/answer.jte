@@ -1,4 +1,4 @@
-@import org.etcdbench.report.internal.doc.Block
+@import org.etcdbench.report.doc.Block
 @param Block.Answer answer
 <p class="badge ${answer.tone().cssClass()}"><strong>${answer.word()}</strong> ${answer.reason()}@if(!answer.command().isEmpty()) <code>${answer.command()}</code>@endif</p>
 @if(!answer.text().isEmpty())

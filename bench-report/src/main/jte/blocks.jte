@@ -1,6 +1,6 @@
-@import org.etcdbench.report.internal.doc.Block
-@import org.etcdbench.report.internal.doc.Figure
-@import org.etcdbench.report.internal.doc.Table
+@import org.etcdbench.report.doc.Block
+@import org.etcdbench.report.doc.Figure
+@import org.etcdbench.report.doc.Table
 @import java.util.List
 @param List<Block> blocks
 @for(Block block : blocks)

@@ -1,5 +1,5 @@
-@import org.etcdbench.report.internal.write.HtmlWriter.Page
-@import org.etcdbench.report.internal.doc.Section
+@import org.etcdbench.report.write.HtmlWriter.Page
+@import org.etcdbench.report.doc.Section
 @param Page page
 <!DOCTYPE html>
 <html lang="en">

@@ -1,4 +1,4 @@
-@import org.etcdbench.report.internal.doc.BarTable
+@import org.etcdbench.report.doc.BarTable
 @param BarTable picture
 <table class="bars${picture.key().isEmpty() ? "" : " keyed"}${picture.compares() ? " compared" : ""}" width="100%" cellpadding="3" cellspacing="0">
 <caption>${picture.figure()}@if(!picture.title().isEmpty()), ${picture.title()}@endif</caption>

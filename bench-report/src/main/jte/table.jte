@@ -1,6 +1,6 @@
-@import org.etcdbench.report.internal.doc.Table
-@import org.etcdbench.report.internal.doc.Table.Cell
-@import org.etcdbench.report.internal.write.StackedTable
+@import org.etcdbench.report.doc.Table
+@import org.etcdbench.report.doc.Table.Cell
+@import org.etcdbench.report.write.StackedTable
 @param Table table
 !{boolean stacked = StackedTable.applies(table);}
 <div class="scroll${stacked ? " stacked" : ""}" style="${stacked ? StackedTable.variables(table) : null}" role="region" tabindex="0" aria-label="${table.caption().isEmpty() ? "Table" : table.caption()}">

@@ -9,25 +9,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.etcdbench.api.runner.Experiment;
-import org.etcdbench.api.runner.Resumption;
-import org.etcdbench.api.runner.RunProfile;
-import org.etcdbench.api.runner.Runner;
-import org.etcdbench.api.runner.Safety;
-import org.etcdbench.api.runner.WorkerSeat;
-import org.etcdbench.core.cluster.Allowance;
-import org.etcdbench.core.internal.Units;
+import org.etcdbench.cluster.Allowance;
 import org.etcdbench.core.result.RunGoal;
-import org.etcdbench.core.run.LoadFootprint;
+import org.etcdbench.core.run.benchmark.LoadFootprint;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.core.text.BuiltInProfiles;
 import org.etcdbench.core.text.TextFile;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.core.util.BuiltInProfiles;
+import org.etcdbench.core.util.Units;
 import org.etcdbench.core.workers.Crew;
 import org.etcdbench.core.workload.WorkerShare;
-import org.etcdbench.report.internal.scaleout.SpreadWrites;
+import org.etcdbench.report.scaleout.SpreadWrites;
+import org.etcdbench.runner.Experiment;
+import org.etcdbench.runner.Resumption;
+import org.etcdbench.runner.RunProfile;
+import org.etcdbench.runner.Runner;
+import org.etcdbench.runner.Safety;
+import org.etcdbench.runner.WorkerSeat;
 
 /**
  * An immutable description of a benchmark. Each configuration method returns a new instance, and

@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.etcdbench.api.runner.RunOutcome;
-import org.etcdbench.api.runner.RunRefusedException;
-import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.runner.RunOutcome;
+import org.etcdbench.runner.RunRefusedException;
 import org.jspecify.annotations.Nullable;
 
 /**

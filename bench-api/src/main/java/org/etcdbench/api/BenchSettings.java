@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.etcdbench.api.runner.RunProfile;
 import org.etcdbench.core.profile.ProfileOverride;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.RunGoal;
-import org.etcdbench.core.run.internal.scenario.CodeWarmup;
+import org.etcdbench.core.run.scenario.CodeWarmup;
 import org.etcdbench.core.scenario.Durations;
-import org.etcdbench.core.text.BuiltInProfiles;
+import org.etcdbench.core.util.BuiltInProfiles;
+import org.etcdbench.runner.RunProfile;
 
 /**
  * Everything that a {@link Bench} has been told.

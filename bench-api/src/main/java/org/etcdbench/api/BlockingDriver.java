@@ -9,12 +9,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import org.etcdbench.core.driver.Completion;
-import org.etcdbench.core.internal.ThreadNames;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.core.util.ThreadNames;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,8 +2,8 @@ package org.etcdbench.api;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.core.capacity.Effort;
+import org.etcdbench.runner.Experiment;
 
 /** The settings for {@link Bench#capacity}. Immutable: each method returns a new search. */
 public final class CapacitySearch {

@@ -5,10 +5,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.etcdbench.api.runner.Experiment;
+import org.etcdbench.cluster.grpc.Endpoint;
 import org.etcdbench.core.access.Access;
-import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.runner.Experiment;
 
 /**
  * The entry point of the library. Its methods choose the cluster that a benchmark runs on.

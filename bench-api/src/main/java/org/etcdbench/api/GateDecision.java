@@ -1,12 +1,12 @@
 package org.etcdbench.api;
 
-import org.etcdbench.api.runner.GateRunner;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.report.gate.GateAnswer;
 import org.etcdbench.report.gate.GateRefusal;
 import org.etcdbench.report.gate.GateVerdict;
-import org.etcdbench.report.internal.view.gate.GateView;
-import org.etcdbench.report.internal.write.TerminalWriter;
-import org.etcdbench.report.summary.GateAnswer;
+import org.etcdbench.report.gate.GateView;
+import org.etcdbench.report.write.TerminalWriter;
+import org.etcdbench.runner.GateRunner;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,13 +1,13 @@
 package org.etcdbench.api;
 
 import java.nio.file.Path;
-import org.etcdbench.api.runner.LocalEtcd;
-import org.etcdbench.api.runner.Site;
-import org.etcdbench.core.cluster.ssh.HostList;
-import org.etcdbench.core.cluster.ssh.MemberPorts;
-import org.etcdbench.core.cluster.ssh.SshSettings;
+import org.etcdbench.cluster.ssh.HostList;
+import org.etcdbench.cluster.ssh.MemberPorts;
+import org.etcdbench.cluster.ssh.SshSettings;
+import org.etcdbench.core.plan.EtcdSecurity;
 import org.etcdbench.core.result.HostSetup;
-import org.etcdbench.core.run.EtcdSecurity;
+import org.etcdbench.runner.LocalEtcd;
+import org.etcdbench.runner.Site;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

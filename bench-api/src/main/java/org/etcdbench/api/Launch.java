@@ -3,15 +3,15 @@ package org.etcdbench.api;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.etcdbench.api.runner.Experiment;
-import org.etcdbench.api.runner.RunOptions;
-import org.etcdbench.api.runner.RunOutcome;
-import org.etcdbench.api.runner.RunRefusedException;
-import org.etcdbench.api.runner.Runner;
-import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.core.profile.ProfileOverride;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.runner.Experiment;
+import org.etcdbench.runner.RunOptions;
+import org.etcdbench.runner.RunOutcome;
+import org.etcdbench.runner.RunRefusedException;
+import org.etcdbench.runner.Runner;
 
 /**
  * One call of a {@link Bench}, ready to be planned and run.

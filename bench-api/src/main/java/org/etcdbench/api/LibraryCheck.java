@@ -2,9 +2,9 @@ package org.etcdbench.api;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.etcdbench.core.driver.internal.TrialCalls;
-import org.etcdbench.core.driver.internal.libraries.Library;
-import org.etcdbench.core.driver.internal.libraries.LibraryVersions;
+import org.etcdbench.core.driver.TrialCalls;
+import org.etcdbench.core.driver.libraries.Library;
+import org.etcdbench.core.driver.libraries.LibraryVersions;
 
 /**
  * Finds out, before anything is started, whether etcd-bench works with the libraries of the user's

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.core.driver.internal.libraries.Library;
-import org.etcdbench.core.driver.internal.libraries.LibraryVersions;
+import org.etcdbench.core.driver.libraries.Library;
+import org.etcdbench.core.driver.libraries.LibraryVersions;
 
 /** Words a conflict between libraries: the versions found, those needed, and the fix. */
 record LibraryConflicts(LibraryVersions versions) {

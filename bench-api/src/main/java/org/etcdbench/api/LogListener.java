@@ -1,15 +1,15 @@
 package org.etcdbench.api;
 
 import java.time.Duration;
-import org.etcdbench.api.runner.RunnerListener;
-import org.etcdbench.core.internal.ParameterText;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.report.common.internal.Texts;
+import org.etcdbench.core.util.ParameterText;
+import org.etcdbench.core.util.Units;
 import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.util.Texts;
+import org.etcdbench.runner.RunnerListener;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -5,16 +5,16 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
-import org.etcdbench.api.runner.OwnClusters;
-import org.etcdbench.api.runner.Runner;
+import org.etcdbench.cluster.Cluster;
+import org.etcdbench.cluster.ClusterException;
+import org.etcdbench.cluster.ClusterProvider;
+import org.etcdbench.cluster.existing.ExistingSettings;
+import org.etcdbench.cluster.grpc.Endpoint;
 import org.etcdbench.core.access.Access;
-import org.etcdbench.core.cluster.Cluster;
-import org.etcdbench.core.cluster.ClusterException;
-import org.etcdbench.core.cluster.ClusterProvider;
-import org.etcdbench.core.cluster.existing.ExistingSettings;
-import org.etcdbench.core.driver.Endpoint;
-import org.etcdbench.core.driver.internal.JetcdClients;
+import org.etcdbench.core.driver.JetcdClients;
 import org.etcdbench.core.result.MemberSetup;
+import org.etcdbench.runner.OwnClusters;
+import org.etcdbench.runner.Runner;
 
 /** A managed cluster that runs until it is closed or the process exits. */
 public final class Members implements AutoCloseable {

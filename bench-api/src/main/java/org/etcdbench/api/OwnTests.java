@@ -12,10 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
-import org.etcdbench.api.runner.RunOptions;
 import org.etcdbench.core.driver.Driver;
-import org.etcdbench.core.internal.ParameterText;
-import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.DriverKind;
@@ -23,9 +21,11 @@ import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.ScenarioBuilder;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
-import org.etcdbench.core.scenario.internal.ScenarioBuilder;
+import org.etcdbench.core.util.ParameterText;
+import org.etcdbench.runner.RunOptions;
 
 /**
  * The tests that run custom code: one for each operation, load and combination of parameters.

@@ -5,15 +5,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.etcdbench.api.runner.LocalEtcd;
-import org.etcdbench.api.runner.OwnClusters;
-import org.etcdbench.api.runner.Safety;
-import org.etcdbench.api.runner.Site;
-import org.etcdbench.api.runner.WorkerSeat;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.access.AccessException;
 import org.etcdbench.core.access.AccessSettings;
-import org.etcdbench.core.run.EtcdSecurity;
+import org.etcdbench.core.plan.EtcdSecurity;
+import org.etcdbench.runner.LocalEtcd;
+import org.etcdbench.runner.OwnClusters;
+import org.etcdbench.runner.Safety;
+import org.etcdbench.runner.Site;
+import org.etcdbench.runner.WorkerSeat;
 
 /**
  * Where a {@link Bench} runs, and where it saves its results.

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.report.internal.scaleout.TargetCheck;
+import org.etcdbench.report.quorum.SameTests;
 import org.etcdbench.report.scaleout.Forecast;
-import org.etcdbench.report.scaleout.internal.SameTests;
+import org.etcdbench.report.scaleout.TargetCheck;
+import org.etcdbench.report.summary.FaultTolerance;
 import org.etcdbench.report.summary.Objective;
-import org.etcdbench.report.summary.internal.run.FaultTolerance;
 
 /**
  * The predicted, not measured, performance after a change of membership. Apart from {@link

@@ -2,8 +2,8 @@ package org.etcdbench.api;
 
 import java.util.Arrays;
 import java.util.Optional;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.util.Units;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;

@@ -12,8 +12,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.ParameterText;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberCost;
@@ -22,14 +20,16 @@ import org.etcdbench.core.result.RequestError;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.report.common.internal.Results;
-import org.etcdbench.report.common.internal.Texts;
-import org.etcdbench.report.compare.internal.CompletedRuns;
-import org.etcdbench.report.compare.internal.ResumedStops;
+import org.etcdbench.core.util.ParameterText;
+import org.etcdbench.core.util.Units;
+import org.etcdbench.report.compare.CompletedRuns;
+import org.etcdbench.report.compare.ResumedStops;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.DefaultQuota;
+import org.etcdbench.report.util.Results;
+import org.etcdbench.report.util.Texts;
 
 /**
  * The measurements of one test across all its runs. Latencies are the response times of successful

@@ -3,7 +3,7 @@ package org.etcdbench.api;
 import java.util.List;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.RunGoal;
-import org.etcdbench.core.text.BuiltInProfiles;
+import org.etcdbench.core.util.BuiltInProfiles;
 
 /** The methods that run a {@link Bench}, and which settings each of them accepts. */
 enum RunMethod {

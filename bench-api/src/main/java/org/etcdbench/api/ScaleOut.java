@@ -1,6 +1,6 @@
 package org.etcdbench.api;
 
-import static org.etcdbench.core.internal.Units.NS_PER_MS;
+import static org.etcdbench.core.util.Units.NS_PER_MS;
 
 import java.time.Duration;
 import java.util.List;
@@ -8,17 +8,17 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.etcdbench.api.runner.HostInspection;
-import org.etcdbench.api.runner.Runner;
-import org.etcdbench.api.runner.Site;
-import org.etcdbench.core.cluster.ssh.SshClusters;
+import org.etcdbench.cluster.ssh.SshClusters;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.time.Time;
-import org.etcdbench.report.internal.scaleout.MembershipPlan;
 import org.etcdbench.report.scaleout.Forecaster;
+import org.etcdbench.report.scaleout.MembershipPlan;
 import org.etcdbench.report.scaleout.NewMembers;
+import org.etcdbench.runner.HostInspection;
+import org.etcdbench.runner.Runner;
+import org.etcdbench.runner.Site;
 
 /** A change of membership, for {@link Bench#predict} and {@link Result#predict}. Immutable. */
 public final class ScaleOut {

@@ -8,10 +8,10 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import org.etcdbench.cluster.Cluster;
+import org.etcdbench.cluster.grpc.Endpoint;
 import org.etcdbench.core.access.Access;
-import org.etcdbench.core.cluster.Cluster;
-import org.etcdbench.core.driver.Endpoint;
-import org.etcdbench.core.driver.internal.JetcdClients;
+import org.etcdbench.core.driver.JetcdClients;
 
 /** The cluster and the parameters that a {@link SetUp} prepares for. */
 public final class TestContext {

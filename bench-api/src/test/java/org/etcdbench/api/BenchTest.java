@@ -11,10 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.etcdbench.api.runner.Experiment;
-import org.etcdbench.core.FreePorts;
 import org.etcdbench.core.load.KnownServer;
 import org.etcdbench.core.load.SimulatedLoad;
+import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult;
@@ -23,15 +22,16 @@ import org.etcdbench.core.result.MemberCost;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ResumedStop;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.runner.Experiment;
+import org.etcdbench.testing.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BenchTest {
   private static final Result REFERENCE =
-      EtcdBench.load(Path.of("../bench-core/src/test/results/20261220T081150Z-cluster-size"));
+      EtcdBench.load(Path.of("../bench-model/src/test/results/20261220T081150Z-cluster-size"));
 
   private static Row puts(int members) {
     return REFERENCE.row("put", Map.of("members", members, "clients", 1));
@@ -111,7 +111,7 @@ class BenchTest {
     Result stored =
         EtcdBench.load(
             Path.of(
-                "../bench-core/src/test/resources/org/etcdbench/core/result/store/e668f1c/capacity"));
+                "../bench-model/src/test/resources/org/etcdbench/core/result/store/e668f1c/capacity"));
     CapacityResult checked = stored.details().searches().get(0);
     CapacityEstimate low = new CapacityEstimate(1000, 900, 1100);
     Result searched =

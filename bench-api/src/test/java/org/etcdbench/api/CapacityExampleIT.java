@@ -3,7 +3,7 @@ package org.etcdbench.api;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.testing.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 
 /** Exercises calls that {@code docs/guides/library.md} lists. */

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.etcdbench.core.tier.QuickSystemTest;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 
 /** The warm-up of custom code on real members. Its limit leaves time for exactly one turn. */

@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.sample.RecordBuilder;
-import org.etcdbench.core.tier.QuickSystemTest;
+import org.etcdbench.testing.RecordBuilder;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,7 +34,7 @@ class GateExampleTest {
   /** The rows of the reference result that have enough requests for a p99 in every run. */
   private static Result startedDaysAgo(int days) {
     Result stored =
-        EtcdBench.load(Path.of("../bench-core/src/test/results/20261220T081150Z-cluster-size"));
+        EtcdBench.load(Path.of("../bench-model/src/test/results/20261220T081150Z-cluster-size"));
     return startedDaysAgo(stored.details(), row -> row.scenario().load().conns() > 1, days);
   }
 

@@ -7,11 +7,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.etcdbench.api.runner.Site;
-import org.etcdbench.core.cluster.ssh.MemberPorts;
-import org.etcdbench.core.cluster.ssh.SshHost;
-import org.etcdbench.core.cluster.ssh.SshSettings;
+import org.etcdbench.cluster.ssh.MemberPorts;
+import org.etcdbench.cluster.ssh.SshHost;
+import org.etcdbench.cluster.ssh.SshSettings;
 import org.etcdbench.core.result.HostSetup;
+import org.etcdbench.runner.Site;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
 import java.util.Optional;
-import org.etcdbench.core.driver.internal.libraries.Library;
-import org.etcdbench.core.driver.internal.libraries.LibraryVersions;
+import org.etcdbench.core.driver.libraries.Library;
+import org.etcdbench.core.driver.libraries.LibraryVersions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

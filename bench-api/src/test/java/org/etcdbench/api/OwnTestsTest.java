@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.etcdbench.api.runner.Experiment;
-import org.etcdbench.core.run.Estimate;
+import org.etcdbench.core.run.benchmark.Estimate;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.runner.Experiment;
 import org.junit.jupiter.api.Test;
 
 class OwnTestsTest {

@@ -11,13 +11,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.Slo.Figure;
 import org.etcdbench.report.summary.Objective;
+import org.etcdbench.runner.Experiment;
 import org.junit.jupiter.api.Test;
 
 class TargetsTest {
@@ -100,7 +100,7 @@ class TargetsTest {
     Result search =
         EtcdBench.load(
             Path.of(
-                "../bench-core/src/test/resources/org/etcdbench/core/result/store/e668f1c/capacity"));
+                "../bench-model/src/test/resources/org/etcdbench/core/result/store/e668f1c/capacity"));
 
     assertThatIllegalStateException().isThrownBy(search::targets);
   }

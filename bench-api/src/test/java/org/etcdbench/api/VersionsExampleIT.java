@@ -4,9 +4,9 @@ import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.cluster.EtcdForTests;
 import org.etcdbench.core.result.BusyMachine;
-import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.testing.tier.SystemTest;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
-import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.testing.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 
 /** Exercises calls that {@code docs/guides/library.md} lists. */

@@ -2,7 +2,7 @@ package org.etcdbench.cli;
 
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Version;
-import org.etcdbench.cli.internal.help.Usage;
+import org.etcdbench.cli.help.Usage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;

@@ -6,10 +6,10 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
-import org.etcdbench.core.diagnosis.internal.evidence.Diagnoser;
-import org.etcdbench.core.diagnosis.internal.evidence.EvidenceFormat;
-import org.etcdbench.core.internal.ShellWords;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.util.ShellWords;
+import org.etcdbench.diagnose.evidence.Diagnoser;
+import org.etcdbench.diagnose.evidence.EvidenceFormat;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.PositionalParamSpec;
 

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.Leftovers;
-import org.etcdbench.cli.console.internal.LiveDisplay;
+import org.etcdbench.cli.console.LiveDisplay;
 
 /**
  * Handles Ctrl-C and SIGTERM. A command with nothing to clean up ends at once. Any other command is

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.etcdbench.report.text.JsonText;
+import org.etcdbench.report.write.JsonText;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -11,8 +11,8 @@ import org.etcdbench.cli.console.PasswordPrompt;
 import org.etcdbench.cli.console.Screen;
 import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.Surroundings;
-import org.etcdbench.core.internal.HeapReserve;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.core.util.HeapReserve;
 
 /** The entry point of the command line. */
 public final class Main {

@@ -1,7 +1,7 @@
 package org.etcdbench.cli;
 
 import java.util.function.Function;
-import org.etcdbench.core.internal.NumberRange;
+import org.etcdbench.core.util.NumberRange;
 import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.Surroundings;
-import org.etcdbench.core.cluster.ClusterException;
-import org.etcdbench.core.cluster.LoopbackCluster;
+import org.etcdbench.cluster.ClusterException;
+import org.etcdbench.core.run.loopback.LoopbackCluster;
 import org.etcdbench.core.time.Time;
 
 /**

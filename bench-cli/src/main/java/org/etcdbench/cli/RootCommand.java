@@ -2,9 +2,9 @@ package org.etcdbench.cli;
 
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.Version;
-import org.etcdbench.cli.internal.help.CommandList;
-import org.etcdbench.cli.internal.help.Usage;
-import org.etcdbench.cli.internal.help.Usage.Exit;
+import org.etcdbench.cli.help.CommandList;
+import org.etcdbench.cli.help.Usage;
+import org.etcdbench.cli.help.Usage.Exit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.core.Await;
-import org.etcdbench.core.cluster.Cluster;
-import org.etcdbench.core.cluster.EtcdForTests;
-import org.etcdbench.core.cluster.MemberLink;
-import org.etcdbench.core.cluster.SlowLink;
-import org.etcdbench.core.cluster.local.LocalClusters;
-import org.etcdbench.core.tier.QuickSystemTest;
+import org.etcdbench.cluster.Cluster;
+import org.etcdbench.cluster.EtcdForTests;
+import org.etcdbench.cluster.MemberLink;
+import org.etcdbench.cluster.SlowLink;
+import org.etcdbench.cluster.local.LocalClusters;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.testing.Await;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

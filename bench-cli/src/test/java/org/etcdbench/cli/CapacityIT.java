@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.cluster.EtcdForTests;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.result.TrialReason;

@@ -8,13 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import org.etcdbench.core.cluster.EtcdForTests;
-import org.etcdbench.core.cluster.SlowLink;
+import org.etcdbench.cluster.EtcdForTests;
+import org.etcdbench.cluster.SlowLink;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.TrialVerdict;
 import org.etcdbench.core.result.store.ResultStore;
-import org.etcdbench.core.tier.SystemTest;
-import org.etcdbench.core.tier.TimingTest;
+import org.etcdbench.testing.tier.SystemTest;
+import org.etcdbench.testing.tier.TimingTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -9,11 +9,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.assertj.core.data.Percentage;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.core.Await;
-import org.etcdbench.core.api.JsonContract;
-import org.etcdbench.core.cluster.EtcdForTests;
-import org.etcdbench.core.tier.TimingTest;
-import org.etcdbench.report.format.internal.export.OutputKind;
+import org.etcdbench.cluster.EtcdForTests;
+import org.etcdbench.report.export.OutputKind;
+import org.etcdbench.testing.Await;
+import org.etcdbench.testing.contract.JsonContract;
+import org.etcdbench.testing.tier.TimingTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import org.etcdbench.core.Await;
-import org.etcdbench.core.JavaProcess;
-import org.etcdbench.core.tier.Components;
+import org.etcdbench.testing.Await;
+import org.etcdbench.testing.JavaProcess;
+import org.etcdbench.testing.tier.Components;
 
 /** Runs the CLI in a child process. */
 final class Child implements AutoCloseable {

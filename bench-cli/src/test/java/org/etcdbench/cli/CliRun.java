@@ -19,7 +19,7 @@ import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.time.Time;
 
 /** The exit code and output of an in-process CLI call. stderr never contains a stack trace. */
-record CliRun(int code, String out, String err) {
+public record CliRun(int code, String out, String err) {
   private static final Pattern STACK_FRAME = Pattern.compile("(?m)^\\s+at [\\w.$/]+\\(.*\\)$");
 
   /** Runs with the real environment variables and the built-in profiles. */
@@ -28,7 +28,7 @@ record CliRun(int code, String out, String err) {
   }
 
   /** Runs with an empty environment, so no external program is found. */
-  static CliRun runBare(String... args) {
+  public static CliRun runBare(String... args) {
     return in(new Surroundings(Map.of(), Repo.root(), Time.SYSTEM), args);
   }
 
@@ -68,7 +68,7 @@ record CliRun(int code, String out, String err) {
   }
 
   /** Asserts the exit code, showing the output on failure. */
-  CliRun endsWith(int expected) {
+  public CliRun endsWith(int expected) {
     assertThat(code).as("exit code; stdout:%n%s%nstderr:%n%s", out, err).isEqualTo(expected);
     return this;
   }

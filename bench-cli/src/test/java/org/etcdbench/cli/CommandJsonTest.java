@@ -5,9 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.core.api.JsonContract;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.SetupSamples;
+import org.etcdbench.testing.contract.JsonContract;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class CommandJsonTest {
   private static final String STORED =
-      "bench-core/src/test/resources/org/etcdbench/core/result/store/";
+      "bench-model/src/test/resources/org/etcdbench/core/result/store/";
   private static final String REFERENCE = "results/reference/20270105T195943Z-cluster-size";
   private static final String OTHERS = "Other commands as JSON";
   private static final String LOGS = "diagnose and logs as JSON";
@@ -76,7 +76,7 @@ class CommandJsonTest {
             json("logs", path("docs/examples/large-lists.log")),
             json(
                 "logs",
-                path("bench-core/src/test/resources/org/etcdbench/core/observe/logs/etcd-3.5.log")),
+                path("bench-core/src/test/resources/org/etcdbench/core/observe/log/etcd-3.5.log")),
             json("logs", path("bench-cli/src/test/resources/faults/3.5/authentication.log")),
             json("logs", path("bench-cli/src/test/resources/recorded/3.6.14/quota-active.log")),
             json("logs", path("docs/examples/crash.log")));

@@ -6,7 +6,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaConstructor;
 import java.util.List;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.tier.LintRules;
+import org.etcdbench.testing.tier.LintRules;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 @LintRules
 class ConstructorRulesTest {
   private static final List<JavaConstructor> SHORT_CONSTRUCTORS =
-      ArchitectureTest.CLASSES.stream()
+      ProductClasses.CLASSES.stream()
           .filter(JavaClass::isRecord)
           .flatMap(type -> type.getConstructors().stream())
           .filter(
@@ -42,7 +42,7 @@ class ConstructorRulesTest {
 
   @Test
   void onlyTheBuilderCreatesScenarios() {
-    assertThat(ArchitectureTest.CLASSES.get(Scenario.class).getConstructorCallsToSelf())
+    assertThat(ProductClasses.CLASSES.get(Scenario.class).getConstructorCallsToSelf())
         .extracting(call -> call.getOriginOwner().getSimpleName())
         .containsExactly("ScenarioBuilder");
   }

@@ -9,7 +9,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.core.text.BuiltInProfiles;
+import org.etcdbench.core.util.BuiltInProfiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +19,7 @@ import picocli.CommandLine.Model.CommandSpec;
 /** Tests the conventions shared by all commands. */
 class ConventionsTest {
   private static final String REFERENCE =
-      "../bench-core/src/test/results/20261220T081150Z-cluster-size";
+      "../bench-model/src/test/results/20261220T081150Z-cluster-size";
 
   @TempDir private Path directory;
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.cluster.EtcdForTests;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.core.result.store.ResultStore;

@@ -15,12 +15,12 @@ import org.etcdbench.api.BenchException;
 import org.etcdbench.api.CapacitySearch;
 import org.etcdbench.api.EtcdBench;
 import org.etcdbench.api.Result;
-import org.etcdbench.api.runner.Experiment;
-import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.runner.Experiment;
+import org.etcdbench.runner.ResultFiles;
 
 /** A way to start an experiment: from the command line or from the library. */
 record EntryPoint(Caller caller, Kind kind) {

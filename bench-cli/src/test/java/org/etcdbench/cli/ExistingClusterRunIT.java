@@ -16,7 +16,7 @@ import org.etcdbench.cli.console.Leftovers;
 import org.etcdbench.cli.console.PasswordPrompt;
 import org.etcdbench.cli.console.Screen;
 import org.etcdbench.cli.console.Surroundings;
-import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.cluster.EtcdForTests;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.AfterAll;

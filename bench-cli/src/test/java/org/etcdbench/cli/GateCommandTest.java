@@ -13,7 +13,7 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.store.LatestLink;
-import org.etcdbench.core.sample.RecordBuilder;
+import org.etcdbench.testing.RecordBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;

@@ -12,7 +12,7 @@ import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.PairSamples;
 import org.etcdbench.core.result.ResultParts;
-import org.etcdbench.core.sample.RecordBuilder;
+import org.etcdbench.testing.RecordBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

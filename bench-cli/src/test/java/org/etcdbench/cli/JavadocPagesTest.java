@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.etcdbench.core.tier.LintRules;
+import org.etcdbench.testing.tier.LintRules;
 import org.junit.jupiter.api.Test;
 
 @LintRules
@@ -19,7 +19,7 @@ class JavadocPagesTest {
     Set<String> excluded = selected("exclude");
 
     assertThat(
-            ArchitectureTest.CLASSES.stream()
+            ProductClasses.CLASSES.stream()
                 .filter(type -> type.isTopLevelClass() && SupportedApi.isPublic(type))
                 .filter(type -> isIn(included, type) && !isIn(excluded, type))
                 .map(JavaClass::getName))

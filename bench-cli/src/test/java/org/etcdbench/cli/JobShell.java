@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.etcdbench.core.ChildOutput;
-import org.etcdbench.core.JavaProcess;
+import org.etcdbench.testing.ChildOutput;
+import org.etcdbench.testing.JavaProcess;
 
 /** Runs the scripts of a sample job in a directory, with a launcher that replays measurements. */
 final class JobShell {

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.ResultStore;
-import org.etcdbench.core.sample.RecordBuilder;
+import org.etcdbench.testing.RecordBuilder;
 
 /** Saves synthetic results for commands to read. */
 final class KeptResults {

@@ -8,7 +8,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.Finding;
-import org.etcdbench.report.summary.CapacityAnswer;
+import org.etcdbench.report.capacity.CapacityAnswer;
 import org.etcdbench.report.summary.Summary;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

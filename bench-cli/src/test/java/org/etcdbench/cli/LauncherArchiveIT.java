@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.etcdbench.cli.ProgramCopy.Started;
-import org.etcdbench.core.tier.QuickSystemTest;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

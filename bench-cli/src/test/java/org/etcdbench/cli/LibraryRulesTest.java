@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.etcdbench.api.EtcdBench;
-import org.etcdbench.core.tier.LintRules;
+import org.etcdbench.testing.tier.LintRules;
 import org.junit.jupiter.api.Test;
 
 /** The library becomes permanent with the next release, so it must be tested. */
@@ -27,7 +27,7 @@ class LibraryRulesTest {
                 .map(access -> access.getTarget().getFullName())
                 .collect(Collectors.toSet());
 
-    assertThat(ArchitectureTest.CLASSES.getPackage(EtcdBench.class.getPackageName()).getClasses())
+    assertThat(ProductClasses.CLASSES.getPackage(EtcdBench.class.getPackageName()).getClasses())
         .filteredOn(SupportedApi::isEntryPoint)
         .flatExtracting(JavaClass::getMethods)
         .filteredOn(LibraryRulesTest::isPublicWithCode)

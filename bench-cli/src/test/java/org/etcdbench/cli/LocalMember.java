@@ -7,15 +7,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.etcdbench.core.Await;
-import org.etcdbench.core.cluster.Cluster;
-import org.etcdbench.core.cluster.ClusterException;
-import org.etcdbench.core.cluster.EtcdForTests;
-import org.etcdbench.core.cluster.binary.BinaryRequest;
-import org.etcdbench.core.cluster.binary.EtcdBinaries;
-import org.etcdbench.core.cluster.binary.EtcdBinary;
-import org.etcdbench.core.cluster.local.LocalClusters;
+import org.etcdbench.cluster.Cluster;
+import org.etcdbench.cluster.ClusterException;
+import org.etcdbench.cluster.EtcdForTests;
+import org.etcdbench.cluster.binary.BinaryRequest;
+import org.etcdbench.cluster.binary.EtcdBinaries;
+import org.etcdbench.cluster.binary.EtcdBinary;
+import org.etcdbench.cluster.local.LocalClusters;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.testing.Await;
 
 /** A single member that acts as an existing cluster, with an independent client. */
 final class LocalMember implements AutoCloseable {

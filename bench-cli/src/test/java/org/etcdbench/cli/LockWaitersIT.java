@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.core.cluster.Cluster;
-import org.etcdbench.core.cluster.EtcdForTests;
-import org.etcdbench.core.cluster.RawEtcd;
-import org.etcdbench.core.cluster.local.LocalClusters;
-import org.etcdbench.core.tier.QuickSystemTest;
+import org.etcdbench.cluster.Cluster;
+import org.etcdbench.cluster.EtcdForTests;
+import org.etcdbench.cluster.RawEtcd;
+import org.etcdbench.cluster.local.LocalClusters;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -15,7 +15,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.PairSamples;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.store.LatestLink;
-import org.etcdbench.core.tier.QuickSystemTest;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;

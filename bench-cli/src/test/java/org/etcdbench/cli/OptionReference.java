@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.etcdbench.cli.internal.help.OptionHelp;
+import org.etcdbench.cli.help.OptionHelp;
 import org.etcdbench.cli.options.Heading;
 import picocli.CommandLine.Model.CommandSpec;
 

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.etcdbench.api.EtcdBench;
 import org.etcdbench.api.Result;
-import org.etcdbench.core.cluster.EtcdForTests;
-import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.cluster.EtcdForTests;
+import org.etcdbench.testing.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

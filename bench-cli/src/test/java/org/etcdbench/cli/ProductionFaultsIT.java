@@ -6,15 +6,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.cluster.EtcdForTests;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.LeaseAudit;
 import org.etcdbench.core.result.WatchLag;
 import org.etcdbench.core.result.store.ResultStore;
-import org.etcdbench.core.tier.Components;
-import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.testing.tier.Components;
+import org.etcdbench.testing.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

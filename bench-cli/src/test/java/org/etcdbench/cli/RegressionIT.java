@@ -11,15 +11,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.etcdbench.api.runner.LocalEtcd;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Fingerprint;
 import org.etcdbench.core.result.PairSide;
 import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.result.store.ResultStore;
-import org.etcdbench.core.tier.QuickSystemTest;
-import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.runner.LocalEtcd;
+import org.etcdbench.testing.tier.QuickSystemTest;
+import org.etcdbench.testing.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

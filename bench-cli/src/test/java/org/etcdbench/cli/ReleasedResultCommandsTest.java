@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 })
 class ReleasedResultCommandsTest {
   private static final Path STORED =
-      Repo.root().resolve("bench-core/src/test/resources/org/etcdbench/core/result/store");
+      Repo.root().resolve("bench-model/src/test/resources/org/etcdbench/core/result/store");
 
   @Parameter(0)
   String kind;

@@ -19,9 +19,9 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.report.export.OutputKind;
 import org.etcdbench.report.format.ReportFormat;
 import org.etcdbench.report.format.ReportFormats;
-import org.etcdbench.report.format.internal.export.OutputKind;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** An output replaces only an empty file, or an earlier output of its kind. */
 class ReplacedFilesTest {
   private static final Path STORED =
-      Repo.root().resolve("bench-core/src/test/resources/org/etcdbench/core/result/store");
+      Repo.root().resolve("bench-model/src/test/resources/org/etcdbench/core/result/store");
 
   private static final Path LOG = Repo.root().resolve("docs/examples/large-lists.log");
 

@@ -14,7 +14,8 @@ class ReportCommandTest {
   private static final String ID = "20261225T181700Z-workers";
   private static final Path REFERENCE =
       Repo.root()
-          .resolve("bench-core/src/test/resources/org/etcdbench/core/result/store/e668f1c/workers");
+          .resolve(
+              "bench-model/src/test/resources/org/etcdbench/core/result/store/e668f1c/workers");
 
   @TempDir private Path directory;
 

@@ -17,8 +17,8 @@ import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.result.store.Summaries;
-import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.report.trend.TestBed;
+import org.etcdbench.testing.RecordBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,7 +31,7 @@ class ResultKindsTest {
       EtcdBench.load(
           Repo.root()
               .resolve(
-                  "bench-core/src/test/resources/org/etcdbench/core/result/store/e668f1c/disturb"));
+                  "bench-model/src/test/resources/org/etcdbench/core/result/store/e668f1c/disturb"));
 
   /** The same rows and profile as the disturbance, a day earlier, but without its events. */
   private Path earlierRun() throws IOException {

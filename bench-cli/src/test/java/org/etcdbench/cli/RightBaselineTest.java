@@ -151,7 +151,7 @@ class RightBaselineTest {
         ResultStore.load(
             Repo.root()
                 .resolve(
-                    "bench-core/src/test/resources/org/etcdbench/core/result/store/e668f1c/capacity"));
+                    "bench-model/src/test/resources/org/etcdbench/core/result/store/e668f1c/capacity"));
     Path before = KeptResults.keepAll(results.resolve("a"), List.of(search.withSetup(flags())));
     Path after = KeptResults.keepAll(results.resolve("b"), List.of(search.withSetup(flags("--a"))));
 

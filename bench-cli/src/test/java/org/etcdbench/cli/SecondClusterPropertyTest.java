@@ -29,8 +29,8 @@ class SecondClusterPropertyTest {
       List.of(
           "bench-cli/src/test/resources/evidence",
           "bench-cli/src/test/resources/incidents",
-          "bench-core/src/test/resources/org/etcdbench/core/diagnosis/internal/evidence",
-          "bench-core/src/test/resources/org/etcdbench/core/observe/logs");
+          "bench-diagnose/src/test/resources/org/etcdbench/diagnose/evidence",
+          "bench-core/src/test/resources/org/etcdbench/core/observe/log");
 
   @TempDir private Path directory;
 

@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.core.api.JsonContract;
-import org.etcdbench.core.tier.QuickSystemTest;
+import org.etcdbench.testing.contract.JsonContract;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -11,7 +11,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.Finding;
-import org.etcdbench.core.text.BuiltInProfiles;
+import org.etcdbench.core.util.BuiltInProfiles;
 import org.etcdbench.report.format.ReportFormats;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,9 +35,9 @@ class SummarySizeTest {
 
   static Stream<Path> savedResults() {
     return Stream.of(
-            "bench-core/src/test/resources/org/etcdbench/core/result/store/e668f1c",
-            "bench-core/src/test/resources/org/etcdbench/core/result/store/8f97aa79",
-            "bench-core/src/test/results",
+            "bench-model/src/test/resources/org/etcdbench/core/result/store/e668f1c",
+            "bench-model/src/test/resources/org/etcdbench/core/result/store/8f97aa79",
+            "bench-model/src/test/results",
             "results/reference")
         .flatMap(directory -> Repo.list(Repo.root().resolve(directory)).stream())
         .filter(result -> result.resolve("run.json").toFile().exists());

@@ -29,7 +29,7 @@ final class SupportedApi {
   /** Returns the entry points, and all types that their members and those types' accessors name. */
   static Set<JavaClass> types() {
     Set<JavaClass> reached = new HashSet<>();
-    ArchitectureTest.CLASSES.stream()
+    ProductClasses.CLASSES.stream()
         .filter(SupportedApi::isEntryPoint)
         .forEach(type -> reach(type, reached));
     return reached;

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
+import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.ProfileException;
 import org.etcdbench.core.profile.ProfileOverride;
@@ -35,8 +36,6 @@ import org.etcdbench.core.result.TrialReason;
 import org.etcdbench.core.result.TrialVerdict;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.result.WriteAudit;
-import org.etcdbench.core.run.Plan;
-import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Outcome;
@@ -44,7 +43,8 @@ import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.core.text.BuiltInProfiles;
+import org.etcdbench.core.util.BuiltInProfiles;
+import org.etcdbench.testing.RecordBuilder;
 
 /** Results with made-up figures for every row of a built-in profile, as from a busy laptop. */
 final class SyntheticResults {

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.etcdbench.core.tier.Components;
+import org.etcdbench.testing.tier.Components;
 
 /** Hosts with a real sshd in network namespaces; see {@code .ci/ssh-hosts}. */
 final class TestHosts implements AutoCloseable {

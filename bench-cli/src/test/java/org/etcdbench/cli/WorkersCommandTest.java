@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.cli.measure.WorkerOptions;
+import org.etcdbench.cli.run.WorkerOptions;
 import org.etcdbench.core.workload.WorkerShare;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

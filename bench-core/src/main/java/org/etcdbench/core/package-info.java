@@ -1,5 +1,7 @@
 /**
- * Measures etcd clusters: the plan, the cluster under test, load generation, recording and results.
+ * The harness: plans an experiment, generates its load and records the results. The packages {@code
+ * access}, {@code result}, {@code scenario}, {@code text}, {@code time}, {@code util} and {@code
+ * verdict} are in {@code bench-model}.
  *
  * <p>Must not depend on the command line, reports or a terminal.
  */

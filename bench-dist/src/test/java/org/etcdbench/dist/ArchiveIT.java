@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.cluster.EtcdForTests;
 import org.etcdbench.core.result.BusyMachine;
 import org.etcdbench.core.result.store.ResultStore;
-import org.etcdbench.core.tier.QuickSystemTest;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

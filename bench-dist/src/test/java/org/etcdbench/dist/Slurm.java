@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
-import org.etcdbench.core.FreePorts;
-import org.etcdbench.core.tier.Components;
+import org.etcdbench.testing.FreePorts;
+import org.etcdbench.testing.tier.Components;
 
 /** A real Slurm cluster of four nodes, w1 to w4, on loopback. */
 final class Slurm implements AutoCloseable {

@@ -6,14 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.etcdbench.core.cluster.Cluster;
-import org.etcdbench.core.cluster.EtcdForTests;
-import org.etcdbench.core.cluster.local.LocalClusters;
+import org.etcdbench.cluster.Cluster;
+import org.etcdbench.cluster.EtcdForTests;
+import org.etcdbench.cluster.local.LocalClusters;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.store.ResultStore;
-import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.testing.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.etcdbench.core.cluster.LateWrites;
+import org.etcdbench.cluster.LateWrites;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.load.Limits;
 import org.etcdbench.core.load.LoadWatch;

@@ -1,7 +1,7 @@
 package org.etcdbench.jmh;
 
 import java.util.concurrent.TimeUnit;
-import org.etcdbench.core.record.IterationRecorder;
+import org.etcdbench.core.load.record.IterationRecorder;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.workload.Request;
 import org.etcdbench.core.workload.Workload;

@@ -8,7 +8,7 @@ import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.scenario.internal.ScenarioBuilder;
+import org.etcdbench.core.scenario.ScenarioBuilder;
 
 /** Creates benchmark scenarios with 8-byte keys and 256-byte values, sent to the leader. */
 public final class Scenarios {

@@ -21,7 +21,7 @@ import org.etcdbench.api.Members;
 import org.etcdbench.api.Ratio;
 import org.etcdbench.api.Result;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.testing.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -6,7 +6,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import org.etcdbench.report.text.internal.Printable;
+import org.etcdbench.report.util.Printable;
 
 /**
  * A line-buffered UTF-8 stream that replaces terminal control characters with question marks, since

@@ -5,12 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.etcdbench.cli.console.internal.LiveDisplay;
-import org.etcdbench.cli.console.internal.LiveDisplay.Traits;
-import org.etcdbench.cli.console.internal.ProcessWindow;
-import org.etcdbench.cli.console.internal.Ticker;
-import org.etcdbench.cli.console.internal.Window;
-import org.etcdbench.report.internal.write.TerminalWriter;
+import org.etcdbench.cli.console.LiveDisplay.Traits;
+import org.etcdbench.report.write.TerminalWriter;
 import org.jspecify.annotations.Nullable;
 
 /**

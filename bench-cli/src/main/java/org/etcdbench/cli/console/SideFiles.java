@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.etcdbench.core.result.store.AtomicFile;
 import org.etcdbench.core.result.store.IoErrors;
-import org.etcdbench.report.format.internal.export.OutputKind;
-import org.etcdbench.report.text.internal.Printable;
+import org.etcdbench.report.export.OutputKind;
+import org.etcdbench.report.util.Printable;
 import org.jspecify.annotations.Nullable;
 
 /**

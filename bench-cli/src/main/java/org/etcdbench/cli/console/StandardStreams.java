@@ -12,11 +12,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.function.UnaryOperator;
-import org.etcdbench.cli.console.internal.LiveArea;
-import org.etcdbench.cli.console.internal.LiveDisplay;
-import org.etcdbench.cli.console.internal.SoftWrap;
-import org.etcdbench.cli.console.internal.Ticker;
-import org.etcdbench.cli.console.internal.Window;
 import org.etcdbench.core.access.Secrets;
 
 /**

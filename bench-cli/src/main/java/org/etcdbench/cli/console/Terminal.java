@@ -12,8 +12,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
-import org.etcdbench.cli.console.internal.ProcessWindow;
-import org.etcdbench.cli.console.internal.SoftWrap;
 import org.jspecify.annotations.Nullable;
 
 /** Reads user input from the terminal. */

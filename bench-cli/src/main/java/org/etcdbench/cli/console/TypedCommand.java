@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.ShellWords;
+import org.etcdbench.core.util.ShellWords;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**

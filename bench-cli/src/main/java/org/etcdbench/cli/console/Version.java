@@ -1,7 +1,7 @@
 package org.etcdbench.cli.console;
 
-import org.etcdbench.api.internal.ToolBuild;
-import org.etcdbench.api.runner.Runner;
+import org.etcdbench.runner.Runner;
+import org.etcdbench.runner.ToolBuild;
 import picocli.CommandLine.IVersionProvider;
 
 /** The version that the build wrote into the jar. */

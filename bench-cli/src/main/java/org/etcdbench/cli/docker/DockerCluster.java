@@ -6,12 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.etcdbench.cluster.ClusterException;
+import org.etcdbench.cluster.GrpcControlPlane;
+import org.etcdbench.cluster.connected.OwnCluster;
+import org.etcdbench.cluster.local.WorkDirectory;
+import org.etcdbench.cluster.operate.Snapshots;
 import org.etcdbench.core.access.Access;
-import org.etcdbench.core.cluster.ClusterException;
-import org.etcdbench.core.cluster.GrpcControlPlane;
-import org.etcdbench.core.cluster.connected.OwnCluster;
-import org.etcdbench.core.cluster.local.WorkDirectory;
-import org.etcdbench.core.cluster.operate.Snapshots;
 import org.etcdbench.core.result.MemberCpus;
 
 /** A managed cluster in containers on this machine. */

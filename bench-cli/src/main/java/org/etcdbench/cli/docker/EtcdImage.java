@@ -2,7 +2,7 @@ package org.etcdbench.cli.docker;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.etcdbench.core.cluster.binary.EtcdBinaries;
+import org.etcdbench.cluster.binary.EtcdBinaries;
 
 /**
  * A container image for members. The only requirement is {@code etcd} on its PATH.

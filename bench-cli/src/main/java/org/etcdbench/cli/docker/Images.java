@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.cluster.ClusterException;
 
 /** Looks up images and pulls missing ones. */
 final class Images {

@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeoutException;
-import org.etcdbench.core.cluster.ClusterException;
-import org.etcdbench.core.cluster.connected.OwnMember;
-import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.cluster.ClusterException;
+import org.etcdbench.cluster.connected.OwnMember;
+import org.etcdbench.cluster.grpc.Endpoint;
 
 /** The container of a started member. */
 final class MemberContainer implements OwnMember, AutoCloseable {

@@ -18,10 +18,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.etcdbench.core.cluster.cpu.ContainerCpus;
-import org.etcdbench.core.cluster.local.LocalAccess;
-import org.etcdbench.core.cluster.local.MemberArguments;
-import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.cluster.cpu.ContainerCpus;
+import org.etcdbench.cluster.grpc.Endpoint;
+import org.etcdbench.cluster.local.LocalAccess;
+import org.etcdbench.cluster.local.MemberArguments;
 import org.etcdbench.core.scenario.Scenario;
 
 /**

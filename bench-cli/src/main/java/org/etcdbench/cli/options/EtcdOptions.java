@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.etcdbench.api.runner.LocalEtcd;
 import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.runner.LocalEtcd;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

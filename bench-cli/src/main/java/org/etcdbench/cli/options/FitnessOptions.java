@@ -3,9 +3,9 @@ package org.etcdbench.cli.options;
 import java.util.EnumSet;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.etcdbench.cli.console.OptionValues;
 import org.etcdbench.cli.console.UsageException;
-import org.etcdbench.cli.internal.OptionValues;
-import org.etcdbench.core.cluster.Allowance;
+import org.etcdbench.cluster.Allowance;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

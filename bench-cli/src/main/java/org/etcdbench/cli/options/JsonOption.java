@@ -3,7 +3,7 @@ package org.etcdbench.cli.options;
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.Map;
-import org.etcdbench.report.text.JsonText;
+import org.etcdbench.report.write.JsonText;
 import picocli.CommandLine.Option;
 
 /** Options that select text or JSON output. */

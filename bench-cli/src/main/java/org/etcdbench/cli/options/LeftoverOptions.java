@@ -1,7 +1,7 @@
 package org.etcdbench.cli.options;
 
 import java.util.function.Consumer;
-import org.etcdbench.core.cluster.existing.LeftoverCheck;
+import org.etcdbench.cluster.existing.LeftoverCheck;
 import picocli.CommandLine.Option;
 
 /** The option that removes keys left in an existing cluster by earlier runs. */

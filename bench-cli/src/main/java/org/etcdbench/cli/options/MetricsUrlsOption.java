@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.etcdbench.cli.console.UsageException;
-import org.etcdbench.core.run.ObserveSettings;
+import org.etcdbench.core.plan.ObserveSettings;
 import picocli.CommandLine.Option;
 
 /** The option for members that serve their metrics on another URL. */

@@ -7,8 +7,8 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.etcdbench.cli.console.UsageException;
-import org.etcdbench.core.internal.ProfileTexts;
-import org.etcdbench.core.text.BuiltInProfiles;
+import org.etcdbench.core.util.BuiltInProfiles;
+import org.etcdbench.core.util.ProfileTexts;
 
 /** Locates built-in profiles and detects whether they were modified. */
 public final class ShippedProfiles {

@@ -5,13 +5,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.Baselines;
-import org.etcdbench.report.compare.internal.ResumedStops;
+import org.etcdbench.report.compare.ResumedStops;
+import org.etcdbench.runner.ResultFiles;
 
 /**
  * Saves results as a named baseline.

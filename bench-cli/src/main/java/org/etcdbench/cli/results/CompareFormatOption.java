@@ -2,11 +2,11 @@ package org.etcdbench.cli.results;
 
 import java.util.Locale;
 import java.util.function.Supplier;
+import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.SideFiles;
-import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.options.Heading;
-import org.etcdbench.report.internal.doc.Document;
-import org.etcdbench.report.internal.write.MarkdownWriter;
+import org.etcdbench.report.doc.Document;
+import org.etcdbench.report.write.MarkdownWriter;
 import picocli.CommandLine.Option;
 
 /** Options that select the output format of {@code compare}. */

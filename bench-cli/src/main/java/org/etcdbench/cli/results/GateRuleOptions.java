@@ -1,6 +1,6 @@
 package org.etcdbench.cli.results;
 
-import static org.etcdbench.core.internal.Units.PERCENT;
+import static org.etcdbench.core.util.Units.PERCENT;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
-import org.etcdbench.api.internal.PredictionStore;
-import org.etcdbench.api.internal.StoredSeries;
-import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.format.ReportFormat;
-import org.etcdbench.report.internal.scaleout.SavedForecast;
+import org.etcdbench.report.scaleout.SavedForecast;
+import org.etcdbench.runner.PredictionStore;
+import org.etcdbench.runner.ResultFiles;
+import org.etcdbench.runner.StoredSeries;
 
 /**
  * A result loaded from disk.

@@ -18,9 +18,9 @@ import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.AtomicFile;
+import org.etcdbench.report.export.OutputKind;
 import org.etcdbench.report.format.ReportFormat;
-import org.etcdbench.report.format.internal.export.OutputKind;
-import org.etcdbench.report.text.internal.Printable;
+import org.etcdbench.report.util.Printable;
 
 /** Renders all reports in memory, then writes each file atomically. */
 final class ReportFiles {

@@ -3,7 +3,7 @@ package org.etcdbench.cli.results;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.etcdbench.core.result.internal.SavedFiles;
+import org.etcdbench.core.result.derived.SavedFiles;
 import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.result.store.ResultStore;
 
@@ -12,10 +12,10 @@ import org.etcdbench.core.result.store.ResultStore;
  *
  * @param file the {@code run.json} file, which may have been renamed
  */
-record ResultLocation(Path file, Path directory) {
+public record ResultLocation(Path file, Path directory) {
 
   /** Accepts a result directory or one of its files. */
-  static ResultLocation of(Path path) {
+  public static ResultLocation of(Path path) {
     Path absolute = SavedFiles.runJsonFor(path.toAbsolutePath().normalize());
     boolean isDirectory = Files.isDirectory(absolute);
     Path directory = resolveLatest(isDirectory ? absolute : absolute.resolveSibling(""));

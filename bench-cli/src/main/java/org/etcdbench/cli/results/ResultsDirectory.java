@@ -20,7 +20,7 @@ import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.result.store.ResumedResults;
 import org.etcdbench.core.result.store.Summaries;
-import org.etcdbench.report.compare.internal.ResumedStops;
+import org.etcdbench.report.compare.ResumedStops;
 
 /**
  * The usable results in a directory.

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.cli.options.ResultFolder;
-import org.etcdbench.core.internal.ShellWords;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.ProfileException;
 import org.etcdbench.core.profile.Profiles;
@@ -17,12 +16,13 @@ import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.core.text.BuiltInProfiles;
+import org.etcdbench.core.util.BuiltInProfiles;
+import org.etcdbench.core.util.ShellWords;
 import org.etcdbench.report.summary.HeadlineChange;
 import org.etcdbench.report.summary.Summary;
 
 /** Suggests the commands that show whether the cluster size explains an imported change. */
-final class SizeAdvice {
+public final class SizeAdvice {
   private final ScenarioResult writes;
   private final List<Integer> sizes;
 
@@ -36,7 +36,8 @@ final class SizeAdvice {
    *
    * @param directory where the imported result is
    */
-  static List<String> lines(BenchResult imported, Summary summary, Path directory, String program) {
+  public static List<String> lines(
+      BenchResult imported, Summary summary, Path directory, String program) {
     if (summary.key().ofScenario().filter(ScenarioKey.MEMBERS::equals).isEmpty()) {
       return List.of();
     }

@@ -2,11 +2,11 @@ package org.etcdbench.cli.results;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.etcdbench.api.runner.GateRunner;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.report.gate.StartSpreads;
 import org.etcdbench.report.stats.StartSpread;
+import org.etcdbench.runner.GateRunner;
 import picocli.CommandLine.Option;
 
 /** Options that set or estimate the normal variation between results. */

@@ -1,6 +1,6 @@
 /**
- * The commands that work on saved results: {@code report}, {@code compare}, {@code gate}, {@code
- * trend} and {@code import}.
+ * The commands that work on saved results: {@code report}, {@code compare}, {@code gate} and {@code
+ * trend}.
  */
 @NullMarked
 package org.etcdbench.cli.results;

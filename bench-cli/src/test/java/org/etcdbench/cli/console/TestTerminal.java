@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.etcdbench.cli.console.internal.Window;
 
 /**
  * A terminal behind the streams that {@code Main} builds. Its clock ticks only on request. The

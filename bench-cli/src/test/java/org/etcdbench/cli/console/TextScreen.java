@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.etcdbench.cli.console.internal.Window;
 
 /** The text on a terminal. Fails on any control sequence that etcd-bench should not send. */
 final class TextScreen {

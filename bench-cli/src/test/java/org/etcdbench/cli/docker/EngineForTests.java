@@ -15,10 +15,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
-import org.etcdbench.core.cluster.ClusterException;
-import org.etcdbench.core.cluster.EtcdForTests;
-import org.etcdbench.core.cluster.binary.EtcdBinary;
-import org.etcdbench.core.tier.Components;
+import org.etcdbench.cluster.ClusterException;
+import org.etcdbench.cluster.EtcdForTests;
+import org.etcdbench.cluster.binary.EtcdBinary;
+import org.etcdbench.testing.tier.Components;
 import org.jspecify.annotations.Nullable;
 
 /** Provides the Docker engine and builds test images from the local etcd, without pulling. */

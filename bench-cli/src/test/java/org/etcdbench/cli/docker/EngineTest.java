@@ -7,7 +7,7 @@ import com.github.dockerjava.api.exception.InternalServerErrorException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.cluster.ClusterException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

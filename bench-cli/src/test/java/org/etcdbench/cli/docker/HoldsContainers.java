@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.etcdbench.core.ChildOutput;
-import org.etcdbench.core.JavaProcess;
-import org.etcdbench.core.cluster.Cluster;
-import org.etcdbench.core.cluster.binary.VersionPrefix;
+import org.etcdbench.cluster.Cluster;
+import org.etcdbench.cluster.binary.VersionPrefix;
 import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.testing.ChildOutput;
+import org.etcdbench.testing.JavaProcess;
 
 /** A process that tests kill while it holds two members in containers. */
 final class HoldsContainers {

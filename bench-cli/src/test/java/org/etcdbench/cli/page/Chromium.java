@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.etcdbench.core.tier.Components;
+import org.etcdbench.testing.tier.Components;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -19,8 +19,8 @@ import org.etcdbench.api.EtcdBench;
 import org.etcdbench.cli.Repo;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultSamples;
-import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.report.format.ReportFormats;
+import org.etcdbench.testing.tier.SystemTest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,7 +38,7 @@ class HtmlReportIT {
 
   private static final String QUICK = "results/reference/20270105T195726Z-quick";
   private static final String STORED =
-      "bench-core/src/test/resources/org/etcdbench/core/result/store/";
+      "bench-model/src/test/resources/org/etcdbench/core/result/store/";
 
   @TempDir private static Path directory;
   private static Chromium browser;

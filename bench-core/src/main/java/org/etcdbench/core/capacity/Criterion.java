@@ -1,6 +1,6 @@
 package org.etcdbench.core.capacity;
 
-import static org.etcdbench.core.internal.Units.PERCENT;
+import static org.etcdbench.core.util.Units.PERCENT;
 
 import java.time.Duration;
 import java.util.Objects;

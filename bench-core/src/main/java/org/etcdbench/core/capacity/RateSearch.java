@@ -1,6 +1,6 @@
 package org.etcdbench.core.capacity;
 
-import static org.etcdbench.core.internal.Units.NS_PER_S;
+import static org.etcdbench.core.util.Units.NS_PER_S;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package org.etcdbench.core.capacity;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import org.etcdbench.core.internal.Median;
+import org.etcdbench.core.util.Median;
 
 /**
  * Detects when probe latency returns to normal after an overload. A cluster can respond long before

@@ -1,10 +1,10 @@
 /**
- * Searches for the highest rate that meets a latency target. Decides which rate to try next, how
- * long to run it, and what each trial proves. The input is rates and verdicts, and the output is
- * the next trial.
+ * Searches for the highest rate that meets a latency target: decides which rate to try next and
+ * what each trial proves, and runs the trials on a cluster. The entry point is {@link
+ * org.etcdbench.core.capacity.CapacityBenchmark}.
  *
- * <p>Must not depend on members, threads or clocks, so that the same search can run in virtual
- * time.
+ * <p>The decisions of a {@code Search} must not depend on members, threads or clocks, so that it
+ * can also run in virtual time.
  */
 @NullMarked
 package org.etcdbench.core.capacity;

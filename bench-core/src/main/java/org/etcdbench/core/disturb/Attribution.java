@@ -1,7 +1,7 @@
 package org.etcdbench.core.disturb;
 
-import static org.etcdbench.core.internal.Units.NS_PER_MS;
-import static org.etcdbench.core.internal.Units.NS_PER_S;
+import static org.etcdbench.core.util.Units.NS_PER_MS;
+import static org.etcdbench.core.util.Units.NS_PER_S;
 
 import java.time.Duration;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package org.etcdbench.core.disturb;
 
-import static org.etcdbench.core.internal.Units.NS_PER_MS;
-import static org.etcdbench.core.internal.Units.NS_PER_S;
+import static org.etcdbench.core.util.Units.NS_PER_MS;
+import static org.etcdbench.core.util.Units.NS_PER_S;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
-import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.StorageRun;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.core.util.Median;
 import org.jspecify.annotations.Nullable;
 
 /**

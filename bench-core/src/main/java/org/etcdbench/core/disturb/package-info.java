@@ -1,8 +1,7 @@
 /**
- * Defines the events that can be applied to a cluster under load, validates their order, and
- * computes their impact from the recorded requests. Contains only pure computation.
- *
- * <p>Must not depend on how events are applied to a member or how requests are sent.
+ * Applies or observes changes of a cluster under load, and computes their impact from the recorded
+ * requests. The entry points are {@link org.etcdbench.core.disturb.DisturbBenchmark} and {@link
+ * org.etcdbench.core.disturb.ObserveBenchmark}.
  */
 @NullMarked
 package org.etcdbench.core.disturb;

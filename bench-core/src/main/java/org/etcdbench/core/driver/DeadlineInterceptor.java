@@ -12,6 +12,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.etcdbench.cluster.grpc.DriverSettings;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,6 +4,7 @@ import io.grpc.NameResolver;
 import io.grpc.NameResolverProvider;
 import io.grpc.NameResolverRegistry;
 import java.net.URI;
+import org.etcdbench.cluster.grpc.Endpoint;
 import org.jspecify.annotations.Nullable;
 
 /**

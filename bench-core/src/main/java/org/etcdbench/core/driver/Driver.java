@@ -1,6 +1,7 @@
 package org.etcdbench.core.driver;
 
 import java.util.Optional;
+import org.etcdbench.cluster.grpc.Endpoint;
 
 /**
  * A client library, or a stand-in for one. Implementations are safe for use by several threads.

@@ -1,7 +1,7 @@
 package org.etcdbench.core.driver;
 
-import org.etcdbench.core.driver.internal.libraries.Library;
-import org.etcdbench.core.driver.internal.libraries.LibraryVersions;
+import org.etcdbench.core.driver.libraries.Library;
+import org.etcdbench.core.driver.libraries.LibraryVersions;
 import org.etcdbench.core.scenario.DriverKind;
 
 /**

@@ -1,9 +1,10 @@
 package org.etcdbench.core.driver;
 
 import java.util.OptionalLong;
+import org.etcdbench.cluster.grpc.DriverSettings;
 import org.etcdbench.core.driver.http2.Peer;
-import org.etcdbench.core.driver.internal.libraries.Library;
-import org.etcdbench.core.driver.internal.libraries.LibraryVersions;
+import org.etcdbench.core.driver.libraries.Library;
+import org.etcdbench.core.driver.libraries.LibraryVersions;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
 

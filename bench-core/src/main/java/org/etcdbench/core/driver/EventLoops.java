@@ -3,9 +3,9 @@ package org.etcdbench.core.driver;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import org.etcdbench.core.affinity.GeneratorCpus;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.util.GeneratorCpus;
 
 /**
  * Chooses the number of event loops for a load. Fewer, busier loops cost less per request, because

@@ -5,6 +5,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import org.etcdbench.cluster.grpc.Endpoint;
 import org.etcdbench.core.driver.coordination.Coordinator;
 import org.etcdbench.core.workload.Request;
 

@@ -5,8 +5,12 @@ import io.etcd.jetcd.ClientBuilder;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.etcdbench.core.internal.NativeLibraries;
-import org.etcdbench.core.internal.ResponseLimit;
+import org.etcdbench.cluster.grpc.DriverSettings;
+import org.etcdbench.cluster.grpc.Endpoint;
+import org.etcdbench.cluster.grpc.TlsOnDemand;
+import org.etcdbench.cluster.grpc.TokenHeader;
+import org.etcdbench.core.util.NativeLibraries;
+import org.etcdbench.core.util.ResponseLimit;
 
 /**
  * A driver on jetcd-core, configured for measurement. Each connection has its own client, channel

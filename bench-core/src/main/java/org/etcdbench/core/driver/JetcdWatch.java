@@ -12,6 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.etcdbench.cluster.grpc.AccessFailures;
+import org.etcdbench.cluster.grpc.DriverSettings;
+import org.etcdbench.cluster.grpc.Endpoint;
 import org.etcdbench.core.workload.WriteMark;
 
 /**

@@ -1,6 +1,7 @@
 package org.etcdbench.core.driver;
 
 import io.grpc.Status;
+import org.etcdbench.cluster.grpc.GrpcFailures;
 import org.etcdbench.core.driver.http2.UnaryCall;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.workload.Request;

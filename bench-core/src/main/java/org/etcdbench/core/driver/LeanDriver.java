@@ -9,9 +9,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.etcdbench.cluster.grpc.DriverSettings;
+import org.etcdbench.cluster.grpc.Endpoint;
+import org.etcdbench.cluster.grpc.NettyTransport;
+import org.etcdbench.cluster.grpc.TlsOnDemand;
 import org.etcdbench.core.driver.http2.Peer;
 import org.etcdbench.core.driver.http2.TcpDialer;
-import org.etcdbench.core.driver.internal.libraries.NettyTransport;
 
 /**
  * The default driver: a minimal HTTP/2 and gRPC client on a few shared event loops. Requests are

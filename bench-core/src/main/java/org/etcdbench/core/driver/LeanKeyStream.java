@@ -1,11 +1,13 @@
 package org.etcdbench.core.driver;
 
 import io.grpc.Status;
+import org.etcdbench.cluster.grpc.AccessFailures;
+import org.etcdbench.cluster.grpc.Endpoint;
 import org.etcdbench.core.access.Access;
+import org.etcdbench.core.driver.calls.KeyStream;
 import org.etcdbench.core.driver.http2.PinnedChannel;
 import org.etcdbench.core.driver.http2.RequestShape;
 import org.etcdbench.core.driver.http2.WatchCall;
-import org.etcdbench.core.driver.internal.calls.KeyStream;
 import org.etcdbench.core.workload.WriteMark;
 
 /** The lean driver's call for a {@link KeyStream}. */

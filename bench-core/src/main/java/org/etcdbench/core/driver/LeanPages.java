@@ -3,6 +3,7 @@ package org.etcdbench.core.driver;
 import io.grpc.Status;
 import java.util.Objects;
 import java.util.Optional;
+import org.etcdbench.cluster.grpc.GrpcFailures;
 import org.etcdbench.core.driver.http2.PageEnd;
 import org.etcdbench.core.driver.http2.PinnedChannel;
 import org.etcdbench.core.driver.http2.RequestShape;

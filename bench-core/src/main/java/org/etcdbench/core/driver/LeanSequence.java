@@ -21,12 +21,12 @@ import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.etcdbench.core.driver.calls.CallSequence;
 import org.etcdbench.core.driver.http2.KvMethod;
 import org.etcdbench.core.driver.http2.PinnedChannel;
 import org.etcdbench.core.driver.http2.RequestShape;
 import org.etcdbench.core.driver.http2.UnaryCall;
 import org.etcdbench.core.driver.http2.WatchCall;
-import org.etcdbench.core.driver.internal.calls.CallSequence;
 import org.jspecify.annotations.Nullable;
 
 /** Sends a sequence of calls over a lean connection, with protobuf's classes as messages. */

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
+import org.etcdbench.cluster.grpc.Endpoint;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.workload.Request;
 

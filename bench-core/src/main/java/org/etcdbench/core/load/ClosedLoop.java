@@ -1,6 +1,6 @@
 package org.etcdbench.core.load;
 
-import static org.etcdbench.core.internal.Units.NS_PER_S;
+import static org.etcdbench.core.util.Units.NS_PER_S;
 
 import com.google.common.collect.Streams;
 import java.time.Duration;
@@ -16,17 +16,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.driver.Connection;
-import org.etcdbench.core.internal.SpillFile;
-import org.etcdbench.core.load.internal.ReleasedWindow;
-import org.etcdbench.core.load.internal.Saving;
+import org.etcdbench.core.load.record.IterationRecorder;
+import org.etcdbench.core.load.record.IterationRecording;
+import org.etcdbench.core.load.record.RequestListener;
 import org.etcdbench.core.observe.GeneratorProbe;
-import org.etcdbench.core.record.IterationRecorder;
-import org.etcdbench.core.record.IterationRecording;
-import org.etcdbench.core.record.RequestListener;
 import org.etcdbench.core.result.CompletionRate;
 import org.etcdbench.core.result.GeneratorResult;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.core.util.SpillFile;
 import org.etcdbench.core.workload.Request;
 import org.etcdbench.core.workload.Requests;
 import org.etcdbench.core.workload.Workload;

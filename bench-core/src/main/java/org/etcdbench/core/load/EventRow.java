@@ -3,9 +3,9 @@ package org.etcdbench.core.load;
 import java.util.List;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.stream.IntStream;
-import org.etcdbench.core.internal.SpillFile;
-import org.etcdbench.core.record.IterationRecording;
+import org.etcdbench.core.load.record.IterationRecording;
 import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.core.util.SpillFile;
 
 /** Records the events of one row of watchers. Thread-safe until {@link #finish}. */
 final class EventRow {

@@ -1,7 +1,7 @@
 package org.etcdbench.core.load;
 
 import java.util.concurrent.atomic.LongAdder;
-import org.etcdbench.core.record.IterationRecording;
+import org.etcdbench.core.load.record.IterationRecording;
 import org.etcdbench.core.result.ScheduleResult;
 
 /** Follows whether one row of watchers keeps up with the writes of one window. Thread-safe. */

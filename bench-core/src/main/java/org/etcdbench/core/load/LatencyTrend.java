@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.load.RequestSample.Entry;
+import org.etcdbench.core.util.Median;
 
 /**
  * Follows response times through a window. Behind a queue, each request waits longer than the one

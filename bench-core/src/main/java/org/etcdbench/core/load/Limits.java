@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.etcdbench.core.cluster.LateWrites;
+import org.etcdbench.cluster.LateWrites;
 import org.etcdbench.core.scenario.Outcome;
 
 /**

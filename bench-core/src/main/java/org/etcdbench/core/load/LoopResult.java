@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.etcdbench.core.record.IterationRecording;
+import org.etcdbench.core.load.record.IterationRecording;
 import org.etcdbench.core.result.CompletionRate;
 import org.etcdbench.core.result.GeneratorResult;
 import org.jspecify.annotations.Nullable;

@@ -1,18 +1,17 @@
 package org.etcdbench.core.load;
 
-import static org.etcdbench.core.internal.Units.NS_PER_S;
+import static org.etcdbench.core.util.Units.NS_PER_S;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
-import org.etcdbench.core.coordination.BrokenPromises;
 import org.etcdbench.core.driver.Connection;
-import org.etcdbench.core.internal.SpillFile;
-import org.etcdbench.core.load.internal.ReleasedWindow;
-import org.etcdbench.core.load.internal.Saving;
-import org.etcdbench.core.record.RequestListener;
+import org.etcdbench.core.load.coordination.BrokenPromises;
+import org.etcdbench.core.load.record.RequestListener;
+import org.etcdbench.core.load.schedule.Schedule;
+import org.etcdbench.core.load.watch.Watchers;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.KeyOrder;
@@ -22,9 +21,8 @@ import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Watcher;
 import org.etcdbench.core.scenario.Watching;
-import org.etcdbench.core.schedule.Schedule;
 import org.etcdbench.core.time.Time;
-import org.etcdbench.core.watch.Watchers;
+import org.etcdbench.core.util.SpillFile;
 import org.etcdbench.core.workload.WorkerShare;
 import org.etcdbench.core.workload.Workload;
 import org.jspecify.annotations.Nullable;

@@ -3,8 +3,8 @@ package org.etcdbench.core.load;
 import org.etcdbench.core.driver.Completion;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.ForwardingConnection;
+import org.etcdbench.core.load.watch.Watchers;
 import org.etcdbench.core.scenario.Outcome;
-import org.etcdbench.core.watch.Watchers;
 import org.etcdbench.core.workload.Request;
 
 /** Timestamps each written value, so that watchers can measure event latency. */

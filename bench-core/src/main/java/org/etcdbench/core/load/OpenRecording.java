@@ -6,12 +6,12 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.etcdbench.core.internal.SpillFile;
-import org.etcdbench.core.internal.SpilledList;
-import org.etcdbench.core.record.IntervalRecording;
-import org.etcdbench.core.record.IterationRecorder;
-import org.etcdbench.core.record.IterationRecording;
+import org.etcdbench.core.load.record.IntervalRecording;
+import org.etcdbench.core.load.record.IterationRecorder;
+import org.etcdbench.core.load.record.IterationRecording;
 import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.core.util.SpillFile;
+import org.etcdbench.core.util.SpilledList;
 import org.jspecify.annotations.Nullable;
 
 /**

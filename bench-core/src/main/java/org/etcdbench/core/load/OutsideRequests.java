@@ -2,7 +2,7 @@ package org.etcdbench.core.load;
 
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
-import org.etcdbench.core.record.IterationRecording;
+import org.etcdbench.core.load.record.IterationRecording;
 
 /**
  * Counts the requests of one type that start before or after a closed load's window. Their failures

@@ -2,8 +2,7 @@ package org.etcdbench.core.load;
 
 import java.time.Duration;
 import java.util.List;
-import org.etcdbench.core.internal.SpillFile;
-import org.etcdbench.core.load.internal.ReleasedWindow;
+import org.etcdbench.core.util.SpillFile;
 
 /** A load whose finished seconds can leave the heap while it runs. */
 interface ReleasingLoop extends LoadLoop {

@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.stream.IntStream;
-import org.etcdbench.core.internal.SplitMix64;
+import org.etcdbench.core.util.SplitMix64;
 import org.jspecify.annotations.Nullable;
 
 /**

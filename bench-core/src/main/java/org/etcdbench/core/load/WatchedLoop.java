@@ -6,14 +6,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.etcdbench.core.internal.SpillFile;
-import org.etcdbench.core.load.internal.ReleasedWindow;
-import org.etcdbench.core.load.internal.Saving;
-import org.etcdbench.core.record.IterationRecording;
+import org.etcdbench.core.load.record.IterationRecording;
+import org.etcdbench.core.load.watch.Events;
+import org.etcdbench.core.load.watch.Watchers;
 import org.etcdbench.core.scenario.Watcher;
 import org.etcdbench.core.time.Time;
-import org.etcdbench.core.watch.Events;
-import org.etcdbench.core.watch.Watchers;
+import org.etcdbench.core.util.SpillFile;
 
 /**
  * Adds watchers to a load. An event belongs to the window in which its write was due, and is timed

@@ -3,8 +3,8 @@ package org.etcdbench.core.load;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import org.etcdbench.core.internal.WindowMargins;
 import org.etcdbench.core.scenario.IterationLength;
+import org.etcdbench.core.util.WindowMargins;
 import org.jspecify.annotations.Nullable;
 
 /**

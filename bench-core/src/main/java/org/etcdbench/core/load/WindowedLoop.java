@@ -1,8 +1,7 @@
 package org.etcdbench.core.load;
 
 import java.util.List;
-import org.etcdbench.core.load.internal.Saving;
-import org.etcdbench.core.record.RequestListener;
+import org.etcdbench.core.load.record.RequestListener;
 
 /** A load that maps a request's intended time to a measurement window, on any thread. */
 interface WindowedLoop extends ReleasingLoop {

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.cluster.Cluster;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package org.etcdbench.core.observe;
 
-import static org.etcdbench.core.internal.Units.NS_PER_S;
+import static org.etcdbench.core.util.Units.NS_PER_S;
 
 import java.util.List;
 import java.util.Locale;
-import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.util.Units;
 
 /**
  * The throttling of processes that exhausted their cgroup's CPU quota.

@@ -1,6 +1,6 @@
 package org.etcdbench.core.observe;
 
-import static org.etcdbench.core.internal.Units.PERCENT;
+import static org.etcdbench.core.util.Units.PERCENT;
 
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.driver.Connection;
-import org.etcdbench.core.internal.ThreadNames;
 import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.core.util.ThreadNames;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import org.etcdbench.core.affinity.GeneratorCpus;
-import org.etcdbench.core.cluster.cpu.CpuList;
-import org.etcdbench.core.cluster.cpu.CpuQuota;
-import org.etcdbench.core.cluster.cpu.CpuQuotas;
+import org.etcdbench.cluster.cpu.CpuList;
+import org.etcdbench.cluster.cpu.CpuQuota;
+import org.etcdbench.cluster.cpu.CpuQuotas;
 import org.etcdbench.core.result.CpuTopology;
+import org.etcdbench.core.util.GeneratorCpus;
 
 /** Describes the generator's machine and Java runtime. */
 public final class HostProbe {

@@ -1,6 +1,6 @@
 package org.etcdbench.core.observe;
 
-import static org.etcdbench.core.internal.Units.PERCENT;
+import static org.etcdbench.core.util.Units.PERCENT;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.MachineUse;
+import org.etcdbench.core.util.Units;
 
 /**
  * Measures machine-wide CPU use from {@code /proc/stat}. The file covers the whole host even in a

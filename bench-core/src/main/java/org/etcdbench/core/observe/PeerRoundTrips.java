@@ -1,11 +1,11 @@
 package org.etcdbench.core.observe;
 
-import static org.etcdbench.core.internal.Units.MS_PER_S;
+import static org.etcdbench.core.util.Units.MS_PER_S;
 
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.etcdbench.core.observe.metrics.LifetimeReader.Lifetime;
+import org.etcdbench.cluster.metrics.LifetimeReader.Lifetime;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.RoundTrips;
 

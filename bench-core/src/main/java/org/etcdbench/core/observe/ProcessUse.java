@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading.Counter;
+import org.etcdbench.core.util.Units;
 
 /** Measures the CPU time and disk writes of local members with the kernel's counters. */
 final class ProcessUse {

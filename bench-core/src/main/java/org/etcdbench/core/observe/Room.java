@@ -1,7 +1,7 @@
 package org.etcdbench.core.observe;
 
 import java.time.Instant;
-import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.util.Units;
 
 /**
  * The last observed headroom of the database that is closest to its quota.

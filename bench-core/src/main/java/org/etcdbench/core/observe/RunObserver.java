@@ -1,7 +1,7 @@
 package org.etcdbench.core.observe;
 
-import static org.etcdbench.core.internal.Units.NS_PER_MS;
-import static org.etcdbench.core.internal.Units.PERCENT;
+import static org.etcdbench.core.util.Units.NS_PER_MS;
+import static org.etcdbench.core.util.Units.PERCENT;
 
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
@@ -20,11 +20,11 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
-import org.etcdbench.core.cluster.cpu.CpuQuotas;
-import org.etcdbench.core.observe.logs.LogWatch;
-import org.etcdbench.core.observe.metrics.MetricsTarget;
-import org.etcdbench.core.observe.metrics.SamplingPeriod;
-import org.etcdbench.core.observe.metrics.Scraper;
+import org.etcdbench.cluster.cpu.CpuQuotas;
+import org.etcdbench.cluster.metrics.MetricsTarget;
+import org.etcdbench.cluster.metrics.SamplingPeriod;
+import org.etcdbench.cluster.metrics.Scraper;
+import org.etcdbench.core.observe.log.LogWatch;
 import org.etcdbench.core.result.GeneratorPauses;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.MemberEvents;
@@ -32,7 +32,7 @@ import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.SeriesColumn;
 import org.etcdbench.core.result.SeriesPoint;
-import org.etcdbench.core.result.internal.CompactionStart;
+import org.etcdbench.core.result.derived.CompactionStart;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -6,10 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.etcdbench.core.fault.internal.AlarmText;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.ActiveAlarm;
+import org.etcdbench.core.util.Units;
 
 /** Detects alarms and nearly exhausted quotas from member statuses. */
 final class SpaceWatch {

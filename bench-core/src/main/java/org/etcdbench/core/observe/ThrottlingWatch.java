@@ -1,14 +1,14 @@
 package org.etcdbench.core.observe;
 
-import static org.etcdbench.core.internal.Units.PERCENT;
+import static org.etcdbench.core.util.Units.PERCENT;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.etcdbench.core.cluster.cpu.CpuQuota;
-import org.etcdbench.core.cluster.cpu.CpuQuotas;
+import org.etcdbench.cluster.cpu.CpuQuota;
+import org.etcdbench.cluster.cpu.CpuQuotas;
 
 /**
  * Detects cgroup CPU throttling of the generator and managed members between two snapshots, at no

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.etcdbench.core.access.AccessSettings;
 import org.etcdbench.core.access.Tls;
-import org.etcdbench.core.scenario.internal.setting.Values;
+import org.etcdbench.core.scenario.setting.Values;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the TLS settings and credentials for an existing cluster. */

@@ -3,17 +3,17 @@ package org.etcdbench.core.profile;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.etcdbench.core.plan.EtcdSecurity;
+import org.etcdbench.core.plan.FreshMembers;
+import org.etcdbench.core.plan.ObserveSettings;
+import org.etcdbench.core.plan.Plan;
+import org.etcdbench.core.plan.StopRules;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.RunGoal;
-import org.etcdbench.core.run.EtcdSecurity;
-import org.etcdbench.core.run.FreshMembers;
-import org.etcdbench.core.run.ObserveSettings;
-import org.etcdbench.core.run.Plan;
-import org.etcdbench.core.run.StopRules;
 import org.etcdbench.core.scenario.MemberMachine;
-import org.etcdbench.core.scenario.internal.ScenarioBuilder;
-import org.etcdbench.core.scenario.internal.setting.ValueParser;
-import org.etcdbench.core.scenario.internal.setting.Values;
+import org.etcdbench.core.scenario.ScenarioBuilder;
+import org.etcdbench.core.scenario.setting.ValueParser;
+import org.etcdbench.core.scenario.setting.Values;
 
 /**
  * Validates top-level values by constructing the plan that holds them. Each bound is thus defined

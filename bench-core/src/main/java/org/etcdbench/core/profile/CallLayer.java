@@ -7,9 +7,9 @@ import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.ExistingKeys;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Operation;
-import org.etcdbench.core.scenario.internal.setting.Settings;
-import org.etcdbench.core.scenario.internal.setting.ValueSize;
-import org.etcdbench.core.scenario.internal.setting.Values;
+import org.etcdbench.core.scenario.setting.Settings;
+import org.etcdbench.core.scenario.setting.ValueSize;
+import org.etcdbench.core.scenario.setting.Values;
 
 /** Profile settings for one call of a mix. Only operation and share or rate are required. */
 record CallLayer(

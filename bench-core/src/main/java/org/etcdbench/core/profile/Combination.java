@@ -17,16 +17,16 @@ import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Mix;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.PerMemberServers;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.ScenarioBuilder;
 import org.etcdbench.core.scenario.Stm;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.scenario.Watching;
-import org.etcdbench.core.scenario.internal.PerMemberServers;
-import org.etcdbench.core.scenario.internal.ScenarioBuilder;
-import org.etcdbench.core.scenario.internal.setting.KeySpace;
-import org.etcdbench.core.scenario.internal.setting.Settings;
-import org.etcdbench.core.scenario.internal.setting.ValueSize;
+import org.etcdbench.core.scenario.setting.KeySpace;
+import org.etcdbench.core.scenario.setting.Settings;
+import org.etcdbench.core.scenario.setting.ValueSize;
 import org.jspecify.annotations.Nullable;
 
 /**

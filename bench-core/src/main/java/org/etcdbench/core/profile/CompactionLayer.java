@@ -5,7 +5,7 @@ import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.PeriodicCompaction;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.scenario.internal.setting.Settings;
+import org.etcdbench.core.scenario.setting.Settings;
 
 /** Interprets the settings of the compactions that accompany a load. */
 final class CompactionLayer {

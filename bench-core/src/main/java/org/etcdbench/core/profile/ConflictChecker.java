@@ -15,15 +15,15 @@ import org.etcdbench.core.scenario.IterationLength.Steady;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.PerMemberServers;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
-import org.etcdbench.core.scenario.internal.PerMemberServers;
-import org.etcdbench.core.scenario.internal.setting.KeySpace;
-import org.etcdbench.core.scenario.internal.setting.ScenarioBounds;
-import org.etcdbench.core.scenario.internal.setting.Setting;
-import org.etcdbench.core.scenario.internal.setting.Settings;
-import org.etcdbench.core.scenario.internal.setting.ValueSize;
+import org.etcdbench.core.scenario.setting.KeySpace;
+import org.etcdbench.core.scenario.setting.ScenarioBounds;
+import org.etcdbench.core.scenario.setting.Setting;
+import org.etcdbench.core.scenario.setting.Settings;
+import org.etcdbench.core.scenario.setting.ValueSize;
 
 /** Finds settings of a scenario that are valid separately but conflict with each other. */
 final class ConflictChecker {

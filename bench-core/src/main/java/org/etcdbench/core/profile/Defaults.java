@@ -9,8 +9,8 @@ import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Target;
-import org.etcdbench.core.scenario.internal.setting.KeySpace;
-import org.etcdbench.core.scenario.internal.setting.ValueSize;
+import org.etcdbench.core.scenario.setting.KeySpace;
+import org.etcdbench.core.scenario.setting.ValueSize;
 
 /** Default values of profile settings. */
 final class Defaults {

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.etcdbench.core.scenario.internal.setting.Setting;
-import org.etcdbench.core.scenario.internal.setting.Setting.Form;
-import org.etcdbench.core.scenario.internal.setting.Settings;
+import org.etcdbench.core.scenario.setting.Setting;
+import org.etcdbench.core.scenario.setting.Setting.Form;
+import org.etcdbench.core.scenario.setting.Settings;
 
 /** The keys of a profile: which are allowed where, and which exclude each other. */
 final class Keys {

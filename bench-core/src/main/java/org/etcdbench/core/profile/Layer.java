@@ -4,9 +4,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.core.scenario.ExistingKeys;
-import org.etcdbench.core.scenario.internal.setting.ScenarioBounds;
-import org.etcdbench.core.scenario.internal.setting.Setting;
-import org.etcdbench.core.scenario.internal.setting.Settings;
+import org.etcdbench.core.scenario.setting.ScenarioBounds;
+import org.etcdbench.core.scenario.setting.Setting;
+import org.etcdbench.core.scenario.setting.Settings;
 
 /**
  * Scenario settings from one YAML map: the top level or a {@code scenarios} entry. All are

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Locale;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
-import org.etcdbench.core.scenario.internal.setting.ValueParser;
-import org.etcdbench.core.scenario.internal.setting.Values;
+import org.etcdbench.core.scenario.setting.ValueParser;
+import org.etcdbench.core.scenario.setting.Values;
 
 /**
  * Profile settings for a warm-up or measurement, possibly merged from several maps.

@@ -10,8 +10,8 @@ import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Rate;
-import org.etcdbench.core.scenario.internal.setting.Setting;
-import org.etcdbench.core.scenario.internal.setting.Settings;
+import org.etcdbench.core.scenario.setting.Setting;
+import org.etcdbench.core.scenario.setting.Settings;
 
 /**
  * Profile settings for a closed or open load, as conns/clients pairs or as lists to combine.

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.etcdbench.core.access.Secrets;
-import org.etcdbench.core.scenario.internal.setting.ValueParser;
-import org.etcdbench.core.scenario.internal.setting.Values;
+import org.etcdbench.core.scenario.setting.ValueParser;
+import org.etcdbench.core.scenario.setting.Values;
 
 /** The maps {@code etcd.flags} and {@code etcd.env}, whose keys the user chooses. */
 enum MemberSettings {

@@ -9,13 +9,13 @@ import java.util.Set;
 import org.etcdbench.core.profile.Axis.Located;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.Data;
+import org.etcdbench.core.scenario.Identifiers;
 import org.etcdbench.core.scenario.Mix;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.scenario.internal.Identifiers;
-import org.etcdbench.core.scenario.internal.setting.Setting;
-import org.etcdbench.core.scenario.internal.setting.Settings;
-import org.etcdbench.core.scenario.internal.setting.ValueSize;
+import org.etcdbench.core.scenario.setting.Setting;
+import org.etcdbench.core.scenario.setting.Settings;
+import org.etcdbench.core.scenario.setting.ValueSize;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,7 +2,7 @@ package org.etcdbench.core.profile;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.etcdbench.core.scenario.internal.setting.Values;
+import org.etcdbench.core.scenario.setting.Values;
 
 /**
  * A number that may scale with the Kubernetes node count, such as {@code 5 + 0.1/node}.

@@ -12,8 +12,8 @@ import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Rate;
-import org.etcdbench.core.scenario.internal.setting.ScenarioBounds;
-import org.etcdbench.core.scenario.internal.setting.Values;
+import org.etcdbench.core.scenario.setting.ScenarioBounds;
+import org.etcdbench.core.scenario.setting.Values;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.core.access.AccessSettings;
-import org.etcdbench.core.run.EtcdSecurity;
-import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.plan.EtcdSecurity;
+import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.scenario.CpuShare;
-import org.etcdbench.core.scenario.internal.setting.StatedValue;
+import org.etcdbench.core.scenario.setting.StatedValue;
 import org.etcdbench.core.text.NoTextException;
 import org.etcdbench.core.text.TextFile;
 

@@ -13,10 +13,10 @@ import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.PerMemberServers;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.core.scenario.internal.PerMemberServers;
-import org.etcdbench.core.scenario.internal.setting.Settings;
+import org.etcdbench.core.scenario.setting.Settings;
 
 /** Merges each {@code scenarios} entry with the top level and expands it into scenarios. */
 final class ScenarioEntries {

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import org.etcdbench.core.internal.NumberRange;
-import org.etcdbench.core.scenario.internal.setting.Setting;
-import org.etcdbench.core.scenario.internal.setting.Settings;
-import org.etcdbench.core.scenario.internal.setting.ValueParser;
+import org.etcdbench.core.scenario.setting.Setting;
+import org.etcdbench.core.scenario.setting.Settings;
+import org.etcdbench.core.scenario.setting.ValueParser;
+import org.etcdbench.core.util.NumberRange;
 
 /** Reads typed values from one YAML map, recording errors as problems. */
 final class Section {

@@ -2,10 +2,10 @@ package org.etcdbench.core.profile;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.etcdbench.core.scenario.internal.setting.Setting;
-import org.etcdbench.core.scenario.internal.setting.Settings;
-import org.etcdbench.core.scenario.internal.setting.StatedValue;
-import org.etcdbench.core.scenario.internal.setting.StatedValue.Origin;
+import org.etcdbench.core.scenario.setting.Setting;
+import org.etcdbench.core.scenario.setting.Settings;
+import org.etcdbench.core.scenario.setting.StatedValue;
+import org.etcdbench.core.scenario.setting.StatedValue.Origin;
 
 /** Lists the values in a profile's tree, without interpreting them. */
 final class StatedValues {

@@ -5,8 +5,8 @@ import java.util.Optional;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Stm;
-import org.etcdbench.core.scenario.internal.setting.Setting;
-import org.etcdbench.core.scenario.internal.setting.Settings;
+import org.etcdbench.core.scenario.setting.Setting;
+import org.etcdbench.core.scenario.setting.Settings;
 
 /** Interprets the settings of STM transactions. */
 final class StmLayer {

@@ -8,7 +8,7 @@ import org.etcdbench.core.scenario.KeyWatches;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Watching;
-import org.etcdbench.core.scenario.internal.setting.Settings;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.jspecify.annotations.Nullable;
 
 /** Interprets the settings of watchers and simulated API servers. */

@@ -6,7 +6,7 @@ import org.etcdbench.core.scenario.MemberDelays;
 import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.WhatIf;
-import org.etcdbench.core.scenario.internal.setting.Values;
+import org.etcdbench.core.scenario.setting.Values;
 
 /** Reads the keys that make local members unequal. */
 final class WhatIfReader {

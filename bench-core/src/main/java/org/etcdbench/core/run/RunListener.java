@@ -2,16 +2,15 @@ package org.etcdbench.core.run;
 
 import java.time.Duration;
 import java.util.List;
-import org.etcdbench.core.cluster.Cluster;
-import org.etcdbench.core.record.IntervalRecording;
-import org.etcdbench.core.record.RequestListener;
+import org.etcdbench.cluster.Cluster;
+import org.etcdbench.core.load.record.IntervalRecording;
+import org.etcdbench.core.load.record.RequestListener;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.SeriesPoint;
-import org.etcdbench.core.run.internal.listener.CompositeRunListener;
 import org.etcdbench.core.scenario.Scenario;
 
 /** Receives the progress of a benchmark, on the thread that runs it. All methods are optional. */

@@ -1,8 +1,8 @@
 /**
- * Executes a plan: starts the cluster, drives the load, monitors the cluster and returns the
- * results.
+ * What all kinds of experiment share: the session with its clusters, and the listeners of a run.
+ * The subpackages execute a plan.
  *
- * <p>Must not depend on YAML, result files, the command line or reports.
+ * <p>These packages must not depend on YAML, result files, the command line or reports.
  */
 @NullMarked
 package org.etcdbench.core.run;

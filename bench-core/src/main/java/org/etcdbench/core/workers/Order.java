@@ -1,8 +1,8 @@
 package org.etcdbench.core.workers;
 
 import java.util.List;
+import org.etcdbench.cluster.grpc.Endpoint;
 import org.etcdbench.core.driver.Connection;
-import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.load.Limits;
 import org.etcdbench.core.load.LoadLoop;
 import org.etcdbench.core.load.Loops;

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.load.StopReason;
-import org.etcdbench.core.record.IterationRecording;
+import org.etcdbench.core.load.record.IterationRecording;
 import org.etcdbench.core.result.CompletionRate;
 import org.etcdbench.core.result.FinalBacklog;
 import org.etcdbench.core.result.GeneratorResult;

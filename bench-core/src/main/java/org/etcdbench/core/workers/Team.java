@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.core.load.Limits;
 import org.etcdbench.core.load.LoadLoop;
 import org.etcdbench.core.load.LoopResult;

@@ -3,13 +3,13 @@ package org.etcdbench.core.workload;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
-import org.etcdbench.core.internal.SplitMix64;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.Mix;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.util.SplitMix64;
 
 /** Selects the call of a mix as a function of the request index. Immutable. */
 final class CallSelector {

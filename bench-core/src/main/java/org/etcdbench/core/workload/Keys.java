@@ -3,10 +3,10 @@ package org.etcdbench.core.workload;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;
-import org.etcdbench.core.internal.RangeEnd;
-import org.etcdbench.core.internal.SplitMix64;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.KeyOrder;
+import org.etcdbench.core.util.RangeEnd;
+import org.etcdbench.core.util.SplitMix64;
 import org.jspecify.annotations.Nullable;
 
 /**

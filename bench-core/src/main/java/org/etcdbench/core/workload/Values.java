@@ -2,8 +2,8 @@ package org.etcdbench.core.workload;
 
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
-import org.etcdbench.core.internal.SplitMix64;
 import org.etcdbench.core.scenario.Data;
+import org.etcdbench.core.util.SplitMix64;
 
 /**
  * Generates values by copying from a pool of random bytes, at an offset derived from the seed and

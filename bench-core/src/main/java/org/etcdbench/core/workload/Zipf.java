@@ -1,6 +1,6 @@
 package org.etcdbench.core.workload;
 
-import org.etcdbench.core.internal.SplitMix64;
+import org.etcdbench.core.util.SplitMix64;
 
 /**
  * Generates Zipf-distributed numbers from a seed and an index. Uses rejection-inversion, which

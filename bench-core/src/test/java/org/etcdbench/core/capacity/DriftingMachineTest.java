@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.TrialReason;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.core.tier.QuickSystemTest;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 
 /** Searches on a simulated machine whose capacity is 5,000 requests/s at its usual speed. */

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.etcdbench.cluster.grpc.Endpoint;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.workload.Request;

@@ -2,10 +2,12 @@ package org.etcdbench.core.driver;
 
 import java.time.Duration;
 import java.util.OptionalLong;
+import org.etcdbench.cluster.Cluster;
+import org.etcdbench.cluster.grpc.DriverSettings;
+import org.etcdbench.cluster.grpc.TlsProvider;
+import org.etcdbench.cluster.grpc.Tokens;
 import org.etcdbench.core.access.Access;
-import org.etcdbench.core.cluster.Cluster;
-import org.etcdbench.core.cluster.internal.LoadTls;
-import org.etcdbench.core.run.internal.load.ScenarioDrivers;
+import org.etcdbench.core.run.load.ScenarioDrivers;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 

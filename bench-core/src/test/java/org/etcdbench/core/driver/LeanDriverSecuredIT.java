@@ -1,7 +1,7 @@
 package org.etcdbench.core.driver;
 
 import org.etcdbench.core.scenario.DriverKind;
-import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.testing.tier.SystemTest;
 
 /** Runs the driver contract for the lean driver with TLS and authentication. */
 @SystemTest

@@ -4,11 +4,12 @@ import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import org.etcdbench.core.Await;
-import org.etcdbench.core.cluster.Cluster;
-import org.etcdbench.core.cluster.EtcdForTests;
-import org.etcdbench.core.cluster.local.LocalClusters;
+import org.etcdbench.cluster.Cluster;
+import org.etcdbench.cluster.EtcdForTests;
+import org.etcdbench.cluster.grpc.Endpoint;
+import org.etcdbench.cluster.local.LocalClusters;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.testing.Await;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -3,8 +3,10 @@ package org.etcdbench.core.driver;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import java.util.List;
 import java.util.Properties;
+import org.etcdbench.cluster.grpc.Certificates;
+import org.etcdbench.cluster.grpc.Http1Server;
 import org.etcdbench.core.access.Access;
-import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.testing.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 
 /** Tests driver and control plane error messages for servers without HTTP/2. */

@@ -1,8 +1,10 @@
 package org.etcdbench.core.driver;
 
+import org.etcdbench.cluster.grpc.Certificates;
+import org.etcdbench.cluster.grpc.ResettingServer;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.access.TlsMaterial;
-import org.etcdbench.core.tier.QuickSystemTest;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 
 /** Tests that drivers and the control plane explain a TCP reset like a normal close. */

@@ -2,11 +2,11 @@ package org.etcdbench.core.driver;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.etcdbench.core.cluster.EtcdForTests;
-import org.etcdbench.core.cluster.binary.EtcdBinary;
-import org.etcdbench.core.cluster.local.LocalSecurity;
-import org.etcdbench.core.cluster.local.LocalSettings;
-import org.etcdbench.core.tier.EtcdVersions;
+import org.etcdbench.cluster.EtcdForTests;
+import org.etcdbench.cluster.binary.EtcdBinary;
+import org.etcdbench.cluster.local.LocalSecurity;
+import org.etcdbench.cluster.local.LocalSettings;
+import org.etcdbench.testing.tier.EtcdVersions;
 
 /** The driver contract with TLS and tokens. {@link AccessIT} covers other etcd versions. */
 abstract class SecuredEtcdDriverContract extends EtcdDriverContract {

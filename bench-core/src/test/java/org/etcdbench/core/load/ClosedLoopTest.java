@@ -12,7 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.cluster.grpc.Endpoint;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.scenario.IterationLength;

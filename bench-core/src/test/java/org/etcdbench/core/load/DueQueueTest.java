@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.etcdbench.core.Allocations;
+import org.etcdbench.testing.Allocations;
 import org.junit.jupiter.api.Test;
 
 class DueQueueTest {

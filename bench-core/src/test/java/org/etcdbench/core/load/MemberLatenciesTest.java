@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.util.Map;
 import java.util.stream.Stream;
-import org.etcdbench.core.record.IterationRecording;
+import org.etcdbench.core.load.record.IterationRecording;
 import org.etcdbench.core.result.MemberLatency;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.Scenario;

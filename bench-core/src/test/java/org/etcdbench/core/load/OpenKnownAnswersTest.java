@@ -21,7 +21,7 @@ import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Target;
-import org.etcdbench.core.tier.QuickSystemTest;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

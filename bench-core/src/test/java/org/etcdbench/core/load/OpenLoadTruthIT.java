@@ -7,7 +7,7 @@ import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Outcome;
-import org.etcdbench.core.tier.TimingTest;
+import org.etcdbench.testing.tier.TimingTest;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 

@@ -12,12 +12,12 @@ import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.driver.truth.ProgrammedServer;
 import org.etcdbench.core.driver.truth.Programs;
 import org.etcdbench.core.driver.truth.Truth;
+import org.etcdbench.core.load.schedule.Schedule;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenarios;
-import org.etcdbench.core.schedule.Schedule;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Workload;
 

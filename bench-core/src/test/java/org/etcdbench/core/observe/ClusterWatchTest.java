@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.etcdbench.core.cluster.FakeCluster;
+import org.etcdbench.cluster.FakeCluster;
 import org.etcdbench.core.time.SimulatedTime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -9,16 +9,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.etcdbench.core.Await;
+import org.etcdbench.cluster.grpc.Endpoint;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.DriverSamples;
 import org.etcdbench.core.driver.Drivers;
-import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.driver.ForwardingConnection;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.testing.Await;
 import org.junit.jupiter.api.Test;
 
 class GeneratorProbeTest {

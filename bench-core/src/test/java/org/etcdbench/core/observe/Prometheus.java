@@ -19,10 +19,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.StreamSupport;
-import org.etcdbench.core.Await;
-import org.etcdbench.core.FreePorts;
-import org.etcdbench.core.cluster.binary.PackagesForTests;
+import org.etcdbench.cluster.binary.PackagesForTests;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.testing.Await;
+import org.etcdbench.testing.FreePorts;
 
 /** A real Prometheus server that scrapes members every second, as a reference. */
 public final class Prometheus implements AutoCloseable {

@@ -6,7 +6,7 @@ import static org.etcdbench.core.profile.TestProfiles.problems;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.etcdbench.core.quota.ScenarioWrites;
+import org.etcdbench.core.run.guard.ScenarioWrites;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.workload.Request;

@@ -8,7 +8,7 @@ import static org.etcdbench.core.profile.TestProfiles.problems;
 
 import java.time.Duration;
 import java.util.List;
-import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.Scenario;

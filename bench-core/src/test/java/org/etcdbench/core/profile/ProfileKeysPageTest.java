@@ -15,9 +15,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.cluster.binary.EtcdBinaries;
 import org.etcdbench.core.access.Tls;
-import org.etcdbench.core.cluster.binary.EtcdBinaries;
-import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.plan.Plan;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -70,7 +70,7 @@ class ProfileKeysPageTest {
 
   private static final String TEMPLATE =
       """
-      <!-- Generated from docs/profile.schema.json. Do not edit. To update, run: mvn test -pl bench-core -am -Dtest=ProfileKeysPageTest -Dgolden.write -->
+      <!-- Generated from docs/profile.schema.json. Do not edit. To update, run: mvn test -pl bench-core -am -Dtest=ProfileKeysPageTest -Dsurefire.failIfNoSpecifiedTests=false -Dgolden.write -->
 
       # Profile keys
 

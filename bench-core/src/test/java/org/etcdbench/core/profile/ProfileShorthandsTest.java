@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.scenario.CpuShare;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

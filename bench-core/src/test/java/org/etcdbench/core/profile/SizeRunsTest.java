@@ -3,7 +3,7 @@ package org.etcdbench.core.profile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.scenario.Scenario;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.scenario.Scenario;
 
 /** Helpers that parse profile text in tests. */

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.etcdbench.core.cluster.Cluster;
-import org.etcdbench.core.record.IntervalRecording;
+import org.etcdbench.cluster.Cluster;
+import org.etcdbench.core.load.record.IntervalRecording;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.RunResult;
@@ -32,11 +32,11 @@ public final class LineRecorder implements RunListener {
   }
 
   /** Returns the partial results reported before each cleanup. */
-  List<BenchResult> measured() {
+  public List<BenchResult> measured() {
     return measured;
   }
 
-  List<BenchResult> results() {
+  public List<BenchResult> results() {
     return results;
   }
 

@@ -2,20 +2,20 @@ package org.etcdbench.core.run;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.cluster.Cluster;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.scenario.Scenario;
 
 /** Counts failed runs, and runs an action at a chosen point of the benchmark. */
-class RecordingListener implements RunListener {
+public class RecordingListener implements RunListener {
   private final Moment moment;
   private final Runnable action;
   private final List<Integer> repetitions = new ArrayList<>();
   private int wentWrong;
 
   /** When the action takes place. */
-  enum Moment {
+  public enum Moment {
     RUN,
     CONNECTED,
     WARMUP,
@@ -23,21 +23,21 @@ class RecordingListener implements RunListener {
   }
 
   /** Acts when the measured iteration begins. */
-  RecordingListener(Runnable action) {
+  public RecordingListener(Runnable action) {
     this(Moment.MEASUREMENT, action);
   }
 
-  RecordingListener(Moment moment, Runnable action) {
+  public RecordingListener(Moment moment, Runnable action) {
     this.moment = moment;
     this.action = action;
   }
 
-  int wentWrong() {
+  public int wentWrong() {
     return wentWrong;
   }
 
   /** The repetitions that have ended, in order. */
-  List<Integer> repetitions() {
+  public List<Integer> repetitions() {
     return repetitions;
   }
 

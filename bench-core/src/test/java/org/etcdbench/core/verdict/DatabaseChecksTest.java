@@ -3,7 +3,7 @@ package org.etcdbench.core.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.etcdbench.core.cluster.binary.EtcdBinaries;
+import org.etcdbench.cluster.binary.EtcdBinaries;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberStatus;

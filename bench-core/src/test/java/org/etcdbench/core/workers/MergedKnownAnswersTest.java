@@ -16,7 +16,7 @@ import org.etcdbench.core.load.SimulatedLoad;
 import org.etcdbench.core.result.FinalBacklog;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.result.internal.Disturbances;
+import org.etcdbench.core.result.derived.Disturbances;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.OpenLoad;

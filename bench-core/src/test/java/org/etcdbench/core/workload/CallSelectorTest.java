@@ -18,8 +18,8 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.ScenarioBuilder;
 import org.etcdbench.core.scenario.Scenarios;
-import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.junit.jupiter.api.Test;
 
 class CallSelectorTest {

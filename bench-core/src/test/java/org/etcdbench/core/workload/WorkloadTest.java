@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
-import org.etcdbench.core.Allocations;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.DriverKind;
@@ -16,9 +15,10 @@ import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.ScenarioBuilder;
 import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Target;
-import org.etcdbench.core.scenario.internal.ScenarioBuilder;
+import org.etcdbench.testing.Allocations;
 import org.junit.jupiter.api.Test;
 
 class WorkloadTest {

@@ -3,7 +3,7 @@ package org.etcdbench.jmh.paired;
 import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.etcdbench.core.internal.GoDuration;
+import org.etcdbench.core.util.GoDuration;
 
 /** The figures that another client printed. */
 record ClientOutput(double okPerSec, double meanNs, long failed) {

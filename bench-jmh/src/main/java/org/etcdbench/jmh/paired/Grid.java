@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.etcdbench.report.format.terminal.TextGrid;
+import org.etcdbench.report.write.TextGrid;
 
 /**
  * A simple table.

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.cluster.grpc.Endpoint;
 
 /** nghttp2's h2load, one thread, posting a gRPC message from a file. */
 record H2loadPeer(String name, Path binary, Path scratch) implements Peer {

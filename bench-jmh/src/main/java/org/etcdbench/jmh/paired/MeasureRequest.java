@@ -4,7 +4,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.cluster.grpc.Endpoint;
 
 /** A measurement request, sent to a generator process as one line. */
 record MeasureRequest(List<Endpoint> endpoints, Cell cell, Lengths lengths, int iterations) {

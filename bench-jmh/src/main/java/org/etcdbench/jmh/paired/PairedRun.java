@@ -7,9 +7,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;
-import org.etcdbench.core.cluster.ClusterException;
-import org.etcdbench.core.cluster.ClusterProvider;
-import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.cluster.ClusterException;
+import org.etcdbench.cluster.ClusterProvider;
+import org.etcdbench.cluster.grpc.Endpoint;
 import org.etcdbench.core.time.Time;
 
 /** Runs the rounds. Each round measures every client on a fresh cluster. */

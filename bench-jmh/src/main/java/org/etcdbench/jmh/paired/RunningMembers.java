@@ -4,17 +4,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.etcdbench.cluster.Cluster;
+import org.etcdbench.cluster.ClusterProvider;
+import org.etcdbench.cluster.GrpcControlPlane;
+import org.etcdbench.cluster.MemberFacts;
+import org.etcdbench.cluster.SharedHost;
+import org.etcdbench.cluster.connected.ConnectedCluster;
+import org.etcdbench.cluster.grpc.Endpoint;
+import org.etcdbench.cluster.operate.Snapshots;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.access.Tls;
 import org.etcdbench.core.access.TlsMaterial;
-import org.etcdbench.core.cluster.Cluster;
-import org.etcdbench.core.cluster.ClusterProvider;
-import org.etcdbench.core.cluster.GrpcControlPlane;
-import org.etcdbench.core.cluster.MemberFacts;
-import org.etcdbench.core.cluster.SharedHost;
-import org.etcdbench.core.cluster.connected.ConnectedCluster;
-import org.etcdbench.core.cluster.operate.Snapshots;
-import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.time.Time;
 
 /** Members that the parent process manages, used only by this benchmark. */

@@ -1,7 +1,7 @@
 package org.etcdbench.jmh.paired;
 
-import static org.etcdbench.core.internal.Units.NS_PER_S;
-import static org.etcdbench.core.internal.Units.NS_PER_US;
+import static org.etcdbench.core.util.Units.NS_PER_S;
+import static org.etcdbench.core.util.Units.NS_PER_US;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
-import org.etcdbench.core.cluster.Cluster;
-import org.etcdbench.core.cluster.ClusterProvider;
-import org.etcdbench.core.cluster.local.WorkDirectory;
+import org.etcdbench.cluster.Cluster;
+import org.etcdbench.cluster.ClusterProvider;
+import org.etcdbench.cluster.local.WorkDirectory;
+import org.etcdbench.cluster.metrics.MetricsTarget;
+import org.etcdbench.cluster.metrics.Scraper;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
-import org.etcdbench.core.observe.metrics.MetricsTarget;
-import org.etcdbench.core.observe.metrics.Scraper;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.jmh.Asked;

@@ -11,12 +11,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
-import org.etcdbench.core.cluster.ClusterException;
-import org.etcdbench.core.cluster.ClusterProvider;
-import org.etcdbench.core.cluster.local.WorkDirectory;
-import org.etcdbench.core.internal.Median;
+import org.etcdbench.cluster.ClusterException;
+import org.etcdbench.cluster.ClusterProvider;
+import org.etcdbench.cluster.local.WorkDirectory;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.core.util.Median;
 import org.etcdbench.jmh.Asked;
 import org.etcdbench.jmh.Members;
 

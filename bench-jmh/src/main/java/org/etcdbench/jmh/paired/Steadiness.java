@@ -2,7 +2,7 @@ package org.etcdbench.jmh.paired;
 
 import java.util.List;
 import java.util.Optional;
-import org.etcdbench.core.internal.Median;
+import org.etcdbench.core.util.Median;
 
 /**
  * The time and request count after which a generator's CPU time per request, averaged over one

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.HdrHistogram.Histogram;
-import org.etcdbench.core.cluster.local.WorkDirectory;
+import org.etcdbench.cluster.local.WorkDirectory;
 import org.etcdbench.core.time.Time;
 
 /** Measures the end-to-end time and peak memory of {@code trend} over many results. */

@@ -11,7 +11,6 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.etcdbench.core.cause.Causes;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.MemberMetrics;
@@ -22,9 +21,10 @@ import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.result.member.SlowMembers;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.report.internal.scaleout.MembershipPlan;
+import org.etcdbench.core.verdict.cause.Causes;
 import org.etcdbench.report.scaleout.Forecast;
 import org.etcdbench.report.scaleout.Forecaster;
+import org.etcdbench.report.scaleout.MembershipPlan;
 import org.etcdbench.report.scaleout.NewMembers;
 
 /** Prints how well the results of {@code bench-jmh/scale-out} are explained and predicted. */

@@ -1,9 +1,9 @@
 package org.etcdbench.jmh.sizes;
 
 import java.util.Optional;
-import org.etcdbench.core.cluster.Cluster;
-import org.etcdbench.core.cluster.ClusterException;
-import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.cluster.Cluster;
+import org.etcdbench.cluster.ClusterException;
+import org.etcdbench.cluster.ClusterProvider;
 
 /** Starts three members whatever size is requested, so that the true ratio between sizes is 1. */
 record EqualSizes(ClusterProvider clusters) implements ForwardingClusters {

@@ -1,7 +1,7 @@
 package org.etcdbench.jmh.sizes;
 
 import java.util.Optional;
-import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.cluster.ClusterProvider;
 import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.MemberCpus;
 

@@ -3,9 +3,9 @@ package org.etcdbench.jmh.sizes;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
-import org.etcdbench.core.cluster.Cluster;
-import org.etcdbench.core.cluster.ClusterException;
-import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.cluster.Cluster;
+import org.etcdbench.cluster.ClusterException;
+import org.etcdbench.cluster.ClusterProvider;
 import org.etcdbench.core.result.MemberStatus;
 
 /**

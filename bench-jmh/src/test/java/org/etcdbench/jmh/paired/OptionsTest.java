@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.cluster.grpc.Endpoint;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.jmh.Asked;
 import org.junit.jupiter.api.Test;

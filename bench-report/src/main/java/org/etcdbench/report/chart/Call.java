@@ -1,6 +1,6 @@
 package org.etcdbench.report.chart;
 
-import org.etcdbench.report.common.internal.ChangeFormat;
+import org.etcdbench.report.util.ChangeFormat;
 import org.jspecify.annotations.Nullable;
 
 /** The verdict of a comparison, shown as a word, a marker and a color. */

@@ -7,7 +7,7 @@ import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.util.Units;
 
 /**
  * Plots a figure over the values of a setting, such as throughput over clients.

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.etcdbench.report.common.internal.ChangeFormat;
+import org.etcdbench.report.util.ChangeFormat;
 
 /**
  * A grid of ratios whose color intensity grows with the absolute log ratio. Every cell shows its

@@ -1,7 +1,7 @@
 package org.etcdbench.report.chart;
 
-import org.etcdbench.core.internal.Units;
-import org.etcdbench.report.common.internal.ChangeFormat;
+import org.etcdbench.core.util.Units;
+import org.etcdbench.report.util.ChangeFormat;
 
 /** Formats ratios as percentage changes, such as {@code -47%}. */
 final class Ratios {

@@ -3,8 +3,8 @@ package org.etcdbench.report.chart;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.ByteSizes;
+import org.etcdbench.core.util.Units;
 
 /**
  * Plots metrics that share a unit against the database size.

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.etcdbench.core.internal.Median;
+import org.etcdbench.core.util.Median;
 
 /** A decorative inline sparkline. The adjacent text must convey the same information. */
 public final class Spark {

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.Median;
+import org.etcdbench.core.util.Median;
 import org.jspecify.annotations.Nullable;
 
 /**

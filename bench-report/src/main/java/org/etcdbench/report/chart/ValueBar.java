@@ -1,6 +1,6 @@
 package org.etcdbench.report.chart;
 
-import static org.etcdbench.core.internal.Units.PERCENT;
+import static org.etcdbench.core.util.Units.PERCENT;
 
 /** A decorative inline bar for an adjacent value. Its width is relative, so it fits any screen. */
 public final class ValueBar {

@@ -22,10 +22,10 @@ import org.etcdbench.core.result.Fingerprint.Mismatch;
 import org.etcdbench.core.result.MethodRevisions;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.SetupDifferences;
+import org.etcdbench.core.scenario.PerMemberServers;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.core.scenario.internal.PerMemberServers;
-import org.etcdbench.report.common.internal.TlsChange;
+import org.etcdbench.report.util.TlsChange;
 
 /**
  * Checks whether rows of different results are comparable: their fingerprints must match except for

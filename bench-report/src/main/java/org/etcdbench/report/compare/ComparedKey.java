@@ -4,7 +4,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.etcdbench.core.result.EnvironmentKey;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.core.scenario.internal.setting.Settings;
+import org.etcdbench.core.scenario.setting.Settings;
 
 /** The setting that varies between the scenarios of a comparison. */
 public sealed interface ComparedKey {

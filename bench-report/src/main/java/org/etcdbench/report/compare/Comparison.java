@@ -11,7 +11,6 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.report.compare.internal.pairing.InvocationError;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 

@@ -10,11 +10,10 @@ import java.util.stream.Collectors;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.report.common.internal.Groups;
-import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.compare.Comparison.Group;
 import org.etcdbench.report.compare.Comparison.Row;
-import org.etcdbench.report.compare.internal.pairing.ComparedKeys;
+import org.etcdbench.report.util.Groups;
+import org.etcdbench.report.util.Results;
 
 /** Builds a comparison by grouping the rows that differ in only one key. */
 final class ComparisonBuilder {

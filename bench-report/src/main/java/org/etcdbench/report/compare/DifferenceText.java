@@ -1,8 +1,8 @@
 package org.etcdbench.report.compare;
 
-import org.etcdbench.report.digits.RatioText;
 import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.RatioEstimate;
+import org.etcdbench.report.util.RatioText;
 
 /** Formats a difference consistently for all reports. */
 public final class DifferenceText {

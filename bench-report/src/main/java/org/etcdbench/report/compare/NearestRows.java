@@ -7,8 +7,6 @@ import java.util.Optional;
 import org.etcdbench.core.result.EnvironmentKey;
 import org.etcdbench.core.result.Fingerprint.Mismatch;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.report.compare.internal.pairing.ComparedKeys;
-import org.etcdbench.report.compare.internal.pairing.KnownKeys;
 
 /**
  * The two most similar rows of different results.

@@ -11,9 +11,9 @@ import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.PerMemberServers;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.core.scenario.internal.PerMemberServers;
 
 /**
  * Builds short, unique scenario labels, such as {@code range linearizable all 100/100}. Operation,

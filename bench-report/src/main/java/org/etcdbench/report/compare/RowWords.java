@@ -12,9 +12,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.result.internal.AuditRow;
+import org.etcdbench.core.result.derived.AuditRow;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Data;
@@ -22,16 +21,15 @@ import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Mix;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.PerMemberServers;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.scenario.Watcher;
 import org.etcdbench.core.scenario.Watching;
-import org.etcdbench.core.scenario.internal.PerMemberServers;
-import org.etcdbench.report.common.internal.StatedKeys;
-import org.etcdbench.report.compare.internal.pairing.AnySize;
-import org.etcdbench.report.compare.internal.pairing.ComparedKeys;
+import org.etcdbench.core.util.Units;
+import org.etcdbench.report.util.StatedKeys;
 
 /**
  * Names scenarios in words: {@code linearizable reads over all members at 100 clients}. Settings

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.report.compare.internal.pairing.Alternation;
 import org.etcdbench.report.stats.LogEstimate;
 
 /** Decides whether the runs of two rows are compared in pairs. */

@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.report.common.internal.ChangeFormat;
-import org.etcdbench.report.common.internal.Results;
-import org.etcdbench.report.digits.RatioText;
+import org.etcdbench.core.util.Units;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.RatioEstimate;
+import org.etcdbench.report.util.ChangeFormat;
+import org.etcdbench.report.util.RatioText;
+import org.etcdbench.report.util.Results;
 
 /** Describes a comparison of cluster sizes, with one sentence per test and compared size. */
 public final class SizeSentences {

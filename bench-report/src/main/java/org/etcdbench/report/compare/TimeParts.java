@@ -6,11 +6,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Consistency;
+import org.etcdbench.core.util.Units;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
 

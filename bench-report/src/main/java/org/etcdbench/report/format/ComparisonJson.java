@@ -10,20 +10,22 @@ import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Fingerprint.Mismatch;
 import org.etcdbench.core.result.SetupDifferences;
+import org.etcdbench.report.capacity.CapacityChange;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.CompletedRuns;
+import org.etcdbench.report.compare.DefaultComparison;
+import org.etcdbench.report.compare.InvocationSpread;
+import org.etcdbench.report.compare.Omission;
+import org.etcdbench.report.compare.OtherWrites;
 import org.etcdbench.report.compare.RowLabels;
-import org.etcdbench.report.compare.internal.CompletedRuns;
-import org.etcdbench.report.compare.internal.DefaultComparison;
-import org.etcdbench.report.compare.internal.InvocationSpread;
-import org.etcdbench.report.compare.internal.Omission;
-import org.etcdbench.report.compare.internal.OtherWrites;
-import org.etcdbench.report.format.internal.export.JsonFormat;
-import org.etcdbench.report.internal.json.AnswerJson;
-import org.etcdbench.report.internal.scaleout.PredictionCheck;
-import org.etcdbench.report.summary.CapacityChange;
+import org.etcdbench.report.disturb.StorageJson;
+import org.etcdbench.report.export.AnswerJson;
+import org.etcdbench.report.export.JsonFormat;
+import org.etcdbench.report.scaleout.ForecastJson;
+import org.etcdbench.report.scaleout.PredictionCheck;
+import org.etcdbench.report.summary.SizeChanges;
 import org.etcdbench.report.summary.Summary;
-import org.etcdbench.report.summary.internal.sizes.SizeChanges;
-import org.etcdbench.report.text.JsonText;
+import org.etcdbench.report.write.JsonText;
 
 /** Writes a comparison as JSON, with the same row fields as {@code comparison.json}. */
 public final class ComparisonJson {

@@ -7,16 +7,14 @@ import java.util.Set;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.report.internal.doc.Document;
-import org.etcdbench.report.internal.json.PageData;
-import org.etcdbench.report.internal.scaleout.SavedForecast;
-import org.etcdbench.report.internal.view.Views;
-import org.etcdbench.report.internal.view.forecast.ForecastView;
-import org.etcdbench.report.internal.view.run.PageSeries;
-import org.etcdbench.report.internal.view.run.ReportContext;
-import org.etcdbench.report.internal.view.run.RunNotes;
-import org.etcdbench.report.internal.write.HtmlWriter;
+import org.etcdbench.report.doc.Document;
 import org.etcdbench.report.scaleout.Forecast;
+import org.etcdbench.report.scaleout.ForecastView;
+import org.etcdbench.report.scaleout.SavedForecast;
+import org.etcdbench.report.view.detail.PageSeries;
+import org.etcdbench.report.view.detail.ReportContext;
+import org.etcdbench.report.view.detail.RunNotes;
+import org.etcdbench.report.write.HtmlWriter;
 
 /** The full report with charts, as a self-contained HTML page. */
 record HtmlFormat(String title, Optional<SavedForecast> forecast)

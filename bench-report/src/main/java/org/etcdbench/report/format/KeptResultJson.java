@@ -5,9 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Locale;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.report.internal.json.AnswerJson;
+import org.etcdbench.report.export.AnswerJson;
 import org.etcdbench.report.summary.Summary;
-import org.etcdbench.report.text.JsonText;
+import org.etcdbench.report.write.JsonText;
 
 /** Writes the status, directory, headline and targets of a saved result as JSON. */
 public final class KeptResultJson {
@@ -24,7 +24,7 @@ public final class KeptResultJson {
     JsonText.write(object, out);
   }
 
-  static ObjectNode object(BenchResult result, String directory) {
+  public static ObjectNode object(BenchResult result, String directory) {
     ObjectNode object = JsonNodeFactory.instance.objectNode();
     object.put("format_version", VERSION);
     object.put("result", result.id());

@@ -6,20 +6,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.report.format.internal.export.BenchmarkActionFormat;
-import org.etcdbench.report.format.internal.export.CsvFormat;
-import org.etcdbench.report.format.internal.export.JUnitFormat;
-import org.etcdbench.report.format.internal.export.JmhTableFormat;
-import org.etcdbench.report.format.internal.export.PerfdashFormat;
-import org.etcdbench.report.format.jmh.JmhJson;
-import org.etcdbench.report.internal.doc.Document;
-import org.etcdbench.report.internal.scaleout.SavedForecast;
-import org.etcdbench.report.internal.view.Views;
-import org.etcdbench.report.internal.view.forecast.ForecastView;
-import org.etcdbench.report.internal.write.MarkdownWriter;
-import org.etcdbench.report.internal.write.TerminalWriter;
+import org.etcdbench.report.capacity.CapacityJUnit;
+import org.etcdbench.report.doc.Document;
+import org.etcdbench.report.export.BenchmarkActionFormat;
+import org.etcdbench.report.export.CsvFormat;
+import org.etcdbench.report.export.JUnitFormat;
+import org.etcdbench.report.export.JmhTableFormat;
+import org.etcdbench.report.export.PerfdashFormat;
+import org.etcdbench.report.jmh.JmhJson;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.scaleout.Forecast;
+import org.etcdbench.report.scaleout.ForecastView;
+import org.etcdbench.report.scaleout.SavedForecast;
+import org.etcdbench.report.trend.OtavaFiles;
+import org.etcdbench.report.write.MarkdownWriter;
+import org.etcdbench.report.write.TerminalWriter;
 
 /** Looks up report formats by name. */
 public final class ReportFormats {

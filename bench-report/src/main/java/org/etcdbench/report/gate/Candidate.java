@@ -4,9 +4,9 @@ import java.util.Objects;
 import java.util.Optional;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.stats.RankLimit;
 import org.etcdbench.report.stats.RatioEstimate;
 import org.etcdbench.report.stats.RunScores;
-import org.etcdbench.report.stats.internal.RankLimit;
 
 /**
  * One metric of one test, compared with the baseline but not yet judged.

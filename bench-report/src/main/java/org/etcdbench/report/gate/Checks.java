@@ -11,7 +11,7 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
-import org.etcdbench.report.metric.internal.SideBySide;
+import org.etcdbench.report.metric.SideBySide;
 
 /**
  * Selects the metrics and tolerances for each test of a result, according to how it was measured.

@@ -13,21 +13,21 @@ import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.apache.commons.math3.stat.StatUtils;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.MetricReading.Counter;
 import org.etcdbench.core.result.MetricReading.Histogram;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.report.common.internal.Texts;
+import org.etcdbench.core.util.Units;
 import org.etcdbench.report.gate.GateExplanation.Cause;
 import org.etcdbench.report.gate.GateExplanation.Change;
 import org.etcdbench.report.gate.GateExplanation.Rise;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
-import org.etcdbench.report.metric.internal.WalCounter;
+import org.etcdbench.report.metric.WalCounter;
 import org.etcdbench.report.stats.LogEstimate;
+import org.etcdbench.report.util.Texts;
 
 /**
  * Finds the figures of members and of their machine that changed together with a test's regression.

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.util.Units;
+import org.etcdbench.report.stats.RankLimit;
 import org.etcdbench.report.stats.RunsNeeded;
 import org.etcdbench.report.stats.StepDown;
-import org.etcdbench.report.stats.internal.RankLimit;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
-import org.etcdbench.report.stats.internal.RankLimit;
+import org.etcdbench.report.stats.RankLimit;
 
 /**
  * The metrics and limits that the gate checks.

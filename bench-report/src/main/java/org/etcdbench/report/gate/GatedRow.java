@@ -11,7 +11,7 @@ import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.report.compare.RowLabels;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
-import org.etcdbench.report.metric.internal.WalCounter;
+import org.etcdbench.report.metric.WalCounter;
 
 /**
  * A test that the gate checks.

@@ -3,7 +3,7 @@ package org.etcdbench.report.gate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.util.Units;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.RatioEstimate;

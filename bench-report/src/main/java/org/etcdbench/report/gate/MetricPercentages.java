@@ -1,6 +1,6 @@
 package org.etcdbench.report.gate;
 
-import static org.etcdbench.core.internal.Units.PERCENT;
+import static org.etcdbench.core.util.Units.PERCENT;
 
 import java.util.LinkedHashMap;
 import java.util.List;

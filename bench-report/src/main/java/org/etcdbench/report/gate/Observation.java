@@ -7,7 +7,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
-import org.etcdbench.report.metric.internal.WalCounter;
+import org.etcdbench.report.metric.WalCounter;
 import org.etcdbench.report.stats.Prediction;
 
 /**

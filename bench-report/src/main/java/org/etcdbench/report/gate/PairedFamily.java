@@ -3,11 +3,11 @@ package org.etcdbench.report.gate;
 import com.google.common.primitives.Doubles;
 import java.util.List;
 import org.etcdbench.report.compare.Difference;
+import org.etcdbench.report.stats.Holm;
 import org.etcdbench.report.stats.LogEstimate;
 import org.etcdbench.report.stats.RatioEstimate;
 import org.etcdbench.report.stats.RunScores;
 import org.etcdbench.report.stats.RunsNeeded;
-import org.etcdbench.report.stats.internal.Holm;
 
 /**
  * Judges metrics whose runs are compared in pairs, by a trimmed t-test on the logarithms of the

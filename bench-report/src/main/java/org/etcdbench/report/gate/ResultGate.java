@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.report.common.internal.TlsChange;
 import org.etcdbench.report.compare.RowPattern;
 import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.util.TlsChange;
 
 /**
  * Compares a result with earlier results, treating each result as one sample.

@@ -1,6 +1,6 @@
 package org.etcdbench.report.gate;
 
-import org.etcdbench.core.internal.Require;
+import org.etcdbench.core.util.Require;
 
 /**
  * The runs needed to detect a change as large as the tolerance with 80% power. A regression also

@@ -1,8 +1,8 @@
 /**
  * Decides whether a result is worse than its baseline by a statistically significant amount that
- * exceeds the tolerance.
+ * exceeds the tolerance. Also has the document, JSON and JUnit report of that decision.
  *
- * <p>Must not know how the decision is printed or which exit code it maps to.
+ * <p>Must not know which exit code a decision maps to.
  */
 @NullMarked
 package org.etcdbench.report.gate;

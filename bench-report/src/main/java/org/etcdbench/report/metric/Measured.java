@@ -1,6 +1,6 @@
 package org.etcdbench.report.metric;
 
-import static org.etcdbench.core.internal.Units.NS_PER_S;
+import static org.etcdbench.core.util.Units.NS_PER_S;
 
 import com.google.common.collect.MapMaker;
 import java.util.List;

@@ -1,6 +1,6 @@
 package org.etcdbench.report.metric;
 
-import static org.etcdbench.core.internal.Units.PERCENT;
+import static org.etcdbench.core.util.Units.PERCENT;
 
 import com.google.common.collect.Maps;
 import java.util.ArrayList;
@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
-import org.etcdbench.core.internal.Median;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.MemberCost;
 import org.etcdbench.core.result.MemberCosts;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.ScenarioSummary;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.core.util.Median;
+import org.etcdbench.core.util.Units;
 import org.etcdbench.report.stats.Sample;
 import org.jspecify.annotations.Nullable;
 

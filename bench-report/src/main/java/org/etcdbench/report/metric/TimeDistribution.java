@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.DoubleToLongFunction;
 import org.etcdbench.core.result.ImportedFigures;
 import org.etcdbench.core.result.Latency;
-import org.etcdbench.core.result.internal.histogram.Histograms;
+import org.etcdbench.core.result.histogram.Histograms;
 
 /**
  * A distribution of response times, service times or start delays. Figures without data are NaN.

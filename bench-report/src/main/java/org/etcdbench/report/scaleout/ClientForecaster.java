@@ -10,10 +10,10 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.member.Quorum;
 import org.etcdbench.core.result.member.SlowMembers;
-import org.etcdbench.core.text.BuiltInProfiles;
+import org.etcdbench.core.util.BuiltInProfiles;
+import org.etcdbench.report.quorum.ClientFigure;
+import org.etcdbench.report.quorum.MeasuredClients;
 import org.etcdbench.report.scaleout.Forecast.Range;
-import org.etcdbench.report.scaleout.internal.ClientFigure;
-import org.etcdbench.report.scaleout.internal.MeasuredClients;
 
 /** Predicts what the clients of all members will see, from a light test of writes to the leader. */
 final class ClientForecaster {

@@ -1,6 +1,6 @@
 package org.etcdbench.report.scaleout;
 
-import static org.etcdbench.core.internal.Units.MS_PER_S;
+import static org.etcdbench.core.util.Units.MS_PER_S;
 
 import java.util.HashMap;
 import java.util.List;
@@ -11,15 +11,15 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.member.MemberTiming;
 import org.etcdbench.core.result.member.Quorum;
-import org.etcdbench.report.scaleout.internal.ClientFigure;
-import org.etcdbench.report.scaleout.internal.MeasuredClients;
-import org.etcdbench.report.scaleout.internal.MemberMeans;
+import org.etcdbench.core.util.Median;
+import org.etcdbench.report.quorum.ClientFigure;
+import org.etcdbench.report.quorum.MeasuredClients;
+import org.etcdbench.report.quorum.MemberMeans;
 
 /**
  * The model of one run's writes if they were spread over all members, and of linearizable reads

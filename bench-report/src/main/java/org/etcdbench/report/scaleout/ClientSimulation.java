@@ -1,6 +1,6 @@
 package org.etcdbench.report.scaleout;
 
-import static org.etcdbench.core.internal.Units.MS_PER_S;
+import static org.etcdbench.core.util.Units.MS_PER_S;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -3,9 +3,9 @@ package org.etcdbench.report.scaleout;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.core.util.Units;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
 

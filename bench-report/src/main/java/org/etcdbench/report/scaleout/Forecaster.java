@@ -11,8 +11,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.Units;
-import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.MachineUse;
@@ -22,13 +20,15 @@ import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.member.MemberTiming;
 import org.etcdbench.core.result.member.Quorum;
-import org.etcdbench.report.common.internal.LeaderLink;
-import org.etcdbench.report.common.internal.OtherProcesses;
+import org.etcdbench.core.util.Units;
+import org.etcdbench.core.util.Words;
+import org.etcdbench.report.compare.CompletedRuns;
+import org.etcdbench.report.compare.OtherWrites;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.compare.internal.CompletedRuns;
-import org.etcdbench.report.compare.internal.OtherWrites;
-import org.etcdbench.report.internal.scaleout.MembershipPlan;
-import org.etcdbench.report.scaleout.internal.SameTests;
+import org.etcdbench.report.quorum.MeasuredWrites;
+import org.etcdbench.report.quorum.SameTests;
+import org.etcdbench.report.util.LeaderLink;
+import org.etcdbench.report.util.OtherProcesses;
 
 /** Predicts latencies after a change of membership. It reads nothing but a result. */
 public final class Forecaster {

@@ -9,8 +9,9 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.member.MemberTiming;
 import org.etcdbench.core.result.member.Quorum;
-import org.etcdbench.report.scaleout.internal.MeasuredClients;
-import org.etcdbench.report.scaleout.internal.SameTests;
+import org.etcdbench.report.quorum.MeasuredClients;
+import org.etcdbench.report.quorum.MeasuredWrites;
+import org.etcdbench.report.quorum.SameTests;
 
 /** Finds the tests in which a result with several sizes measured a predicted cluster itself. */
 record MeasuredSizes(BenchResult result) {

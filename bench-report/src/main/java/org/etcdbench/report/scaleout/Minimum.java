@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.DoubleStream;
 import org.etcdbench.core.result.member.MemberTiming;
 import org.etcdbench.core.result.member.Quorum;
-import org.etcdbench.report.scaleout.internal.ClientFigure;
+import org.etcdbench.report.quorum.ClientFigure;
 
 /**
  * The time that requests need for syncs, round trips and their own work, if none waits for another.

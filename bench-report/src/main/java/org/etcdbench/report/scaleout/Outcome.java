@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.member.MemberTiming;
 import org.etcdbench.core.result.member.Quorum;
-import org.etcdbench.report.internal.scaleout.MembershipPlan;
 
 /**
  * One cluster that a plan can lead to.

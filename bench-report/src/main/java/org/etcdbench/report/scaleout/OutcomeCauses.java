@@ -9,6 +9,7 @@ import org.etcdbench.core.result.member.MemberTiming;
 import org.etcdbench.core.result.member.Quorum;
 import org.etcdbench.core.result.member.QuorumText;
 import org.etcdbench.core.result.member.SlowMembers;
+import org.etcdbench.report.quorum.LatencySplit;
 
 /**
  * Finds why an outcome changes the mean latency, by changing one thing at a time as {@link

@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.Units;
-import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.member.MemberTiming;
 import org.etcdbench.core.result.member.Quorum;
 import org.etcdbench.core.result.member.QuorumText;
 import org.etcdbench.core.result.member.SlowMembers;
+import org.etcdbench.core.util.Units;
+import org.etcdbench.core.util.Words;
 import org.etcdbench.report.compare.RowWords;
 
 /** Explains the outcomes of a plan, from the test that best reflects the members' timings. */

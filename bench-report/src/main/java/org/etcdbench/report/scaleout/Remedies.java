@@ -9,12 +9,12 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.Units;
-import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.member.MemberTiming;
 import org.etcdbench.core.result.member.Quorum;
 import org.etcdbench.core.result.member.QuorumText;
 import org.etcdbench.core.result.member.SlowMembers;
+import org.etcdbench.core.util.Units;
+import org.etcdbench.core.util.Words;
 
 /**
  * Finds steps that would shorten writes much: equal members, fewer members, or another leader.

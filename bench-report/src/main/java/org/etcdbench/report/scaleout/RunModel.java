@@ -1,8 +1,8 @@
 package org.etcdbench.report.scaleout;
 
-import static org.etcdbench.core.internal.Units.MS_PER_S;
-import static org.etcdbench.core.internal.Units.NS_PER_MS;
-import static org.etcdbench.core.internal.Units.PERCENT;
+import static org.etcdbench.core.util.Units.MS_PER_S;
+import static org.etcdbench.core.util.Units.NS_PER_MS;
+import static org.etcdbench.core.util.Units.PERCENT;
 
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,8 @@ import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.member.Quorum;
 import org.etcdbench.core.scenario.Data;
-import org.etcdbench.report.common.internal.LeaderLink;
+import org.etcdbench.report.quorum.MeasuredWrites;
+import org.etcdbench.report.util.LeaderLink;
 
 /**
  * The model of one run of writes to the leader, in its own cluster and in changed ones.

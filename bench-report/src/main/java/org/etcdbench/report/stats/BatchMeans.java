@@ -1,7 +1,7 @@
 package org.etcdbench.report.stats;
 
 import java.util.Arrays;
-import org.etcdbench.core.internal.Require;
+import org.etcdbench.core.util.Require;
 
 /**
  * Computes batch means of one run. Consecutive samples are autocorrelated, so an interval over them

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.function.Function;
-import org.etcdbench.core.internal.Median;
-import org.etcdbench.core.internal.Require;
+import org.etcdbench.core.util.Median;
+import org.etcdbench.core.util.Require;
 import org.jspecify.annotations.Nullable;
 
 /**

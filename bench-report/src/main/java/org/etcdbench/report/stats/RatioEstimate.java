@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
-import org.etcdbench.core.internal.Median;
+import org.etcdbench.core.util.Median;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,7 +2,7 @@ package org.etcdbench.report.stats;
 
 import java.util.List;
 import java.util.OptionalDouble;
-import org.etcdbench.core.internal.Median;
+import org.etcdbench.core.util.Median;
 
 /**
  * A metric's runs in one result, reduced to a single observation.

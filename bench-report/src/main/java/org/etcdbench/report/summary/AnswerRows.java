@@ -5,9 +5,9 @@ import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.compare.Bottlenecks;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.util.Results;
 
 /**
  * The rows on which the answer of a summary rests.

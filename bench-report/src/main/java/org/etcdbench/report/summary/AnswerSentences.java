@@ -5,15 +5,8 @@ import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.compare.internal.QuotaBoundary;
-import org.etcdbench.report.summary.internal.run.FaultTolerance;
-import org.etcdbench.report.summary.internal.run.IdenticalMembers;
-import org.etcdbench.report.summary.internal.run.Sentences;
-import org.etcdbench.report.summary.internal.run.Sentences.Role;
-import org.etcdbench.report.summary.internal.run.Simulation;
-import org.etcdbench.report.summary.internal.sizing.KubernetesSentences;
-import org.etcdbench.report.summary.internal.status.FailedCalls;
-import org.etcdbench.report.summary.internal.status.SlowWatchers;
+import org.etcdbench.report.compare.QuotaBoundary;
+import org.etcdbench.report.summary.Sentences.Role;
 
 /** Selects the sentences of a summary, and gives each its role. */
 final class AnswerSentences {

@@ -7,9 +7,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.etcdbench.core.result.Cause;
+import org.etcdbench.report.compare.ComparedRows;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.compare.internal.ComparedRows;
-import org.etcdbench.report.summary.internal.run.Title;
 
 /** Names what limited the tests of a summary. */
 record BottleneckText(Comparison comparison, boolean acrossResults) {

@@ -9,8 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.FileSystemTypes;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Invocation;
@@ -20,13 +18,14 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.Target;
-import org.etcdbench.report.common.internal.Results;
-import org.etcdbench.report.common.internal.StoredTexts;
-import org.etcdbench.report.common.internal.Texts;
+import org.etcdbench.core.util.FileSystemTypes;
+import org.etcdbench.core.util.Units;
+import org.etcdbench.report.compare.ComparedRows;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.compare.internal.ComparedRows;
-import org.etcdbench.report.summary.internal.run.DiskTimes;
+import org.etcdbench.report.util.Results;
+import org.etcdbench.report.util.StoredTexts;
+import org.etcdbench.report.util.Texts;
 
 /** Describes the conditions of a result, including the resources that each member had. */
 final class Caveats {

@@ -2,11 +2,11 @@ package org.etcdbench.report.summary;
 
 import java.util.Objects;
 import java.util.Optional;
-import org.etcdbench.report.common.internal.ChangeFormat;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.RatioEstimate;
+import org.etcdbench.report.util.ChangeFormat;
 
 /**
  * The change of a figure relative to the baseline.

@@ -6,7 +6,6 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
-import org.etcdbench.report.summary.internal.run.Title;
 
 /** The parts of a sentence about one measured change. */
 final class ChangeClauses {

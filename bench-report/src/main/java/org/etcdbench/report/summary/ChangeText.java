@@ -1,8 +1,8 @@
 package org.etcdbench.report.summary;
 
-import org.etcdbench.core.internal.Units;
-import org.etcdbench.report.common.internal.ChangeFormat;
+import org.etcdbench.core.util.Units;
 import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.util.ChangeFormat;
 
 /** Formats a change and its interval for the headline. */
 final class ChangeText {

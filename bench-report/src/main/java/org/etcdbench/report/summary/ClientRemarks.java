@@ -4,13 +4,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.member.QuorumText;
+import org.etcdbench.core.util.Words;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.EarlierResults;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.compare.internal.EarlierResults;
-import org.etcdbench.report.scaleout.internal.MemberClients;
-import org.etcdbench.report.summary.internal.run.Title;
+import org.etcdbench.report.quorum.MemberClients;
 
 /** Names the members through which requests took much longer than through the others. */
 record ClientRemarks(Comparison comparison) {

@@ -8,15 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
-import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.StepEffect;
 import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.StepEffect.Figure;
-import org.etcdbench.core.result.internal.RequestKind;
+import org.etcdbench.core.result.derived.RequestKind;
 import org.etcdbench.core.scenario.Database;
-import org.etcdbench.report.summary.internal.disturb.MeasuredGaps;
+import org.etcdbench.core.util.Median;
 
 /**
  * One event of a script, over all runs that reached it.
@@ -90,7 +89,7 @@ public record DisturbedEvent(List<DisturbStep> runs) {
   }
 
   /** Returns a copy that has only the requests of one kind. */
-  DisturbedEvent only(RequestKind kind) {
+  public DisturbedEvent only(RequestKind kind) {
     return new DisturbedEvent(
         runs.stream()
             .map(

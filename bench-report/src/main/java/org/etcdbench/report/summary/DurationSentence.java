@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.etcdbench.core.internal.Units;
-import org.etcdbench.core.internal.Words;
+import org.etcdbench.core.util.Units;
+import org.etcdbench.core.util.Words;
 import org.etcdbench.report.compare.RowWords;
 
 /** Describes tests that measure durations, such as lock handovers. */

@@ -5,7 +5,6 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Finding;
-import org.etcdbench.report.summary.internal.status.ProblemWords;
 
 /**
  * The figures of a test for one value of the compared key, over all runs. Unknown figures are NaN.

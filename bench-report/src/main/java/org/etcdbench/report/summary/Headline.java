@@ -5,8 +5,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.report.common.internal.Texts;
-import org.etcdbench.report.summary.internal.run.Sentences;
+import org.etcdbench.report.util.Texts;
 
 /**
  * The answer of a comparison: one line for each {@link KeyFigure}.

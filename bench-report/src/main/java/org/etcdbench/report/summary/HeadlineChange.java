@@ -3,9 +3,9 @@ package org.etcdbench.report.summary;
 import java.util.Objects;
 import java.util.Optional;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.report.common.internal.ChangeFormat;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.stats.Interval;
+import org.etcdbench.report.util.ChangeFormat;
 
 /**
  * One change of a headline, such as the cost of 7 members for writes to the leader. Every format

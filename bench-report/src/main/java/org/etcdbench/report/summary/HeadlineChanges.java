@@ -3,8 +3,8 @@ package org.etcdbench.report.summary;
 import java.util.List;
 import java.util.Objects;
 import org.apache.commons.math3.util.Precision;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.util.Units;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.Differences;
@@ -16,7 +16,6 @@ import org.etcdbench.report.stats.Sample;
 import org.etcdbench.report.summary.HeadlineChange.Basis;
 import org.etcdbench.report.summary.HeadlineChange.Quantity;
 import org.etcdbench.report.summary.HeadlineChange.Side;
-import org.etcdbench.report.summary.internal.run.CpuBoundRate;
 
 /**
  * Decides on each key figure of a comparison, and turns it into a {@link HeadlineChange}.

@@ -9,20 +9,18 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
-import org.etcdbench.report.common.internal.Texts;
+import org.etcdbench.core.util.Units;
+import org.etcdbench.report.compare.ComparedRows;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Differences;
+import org.etcdbench.report.compare.InvocationSpread;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.compare.internal.ComparedRows;
-import org.etcdbench.report.compare.internal.InvocationSpread;
 import org.etcdbench.report.metric.Metrics;
-import org.etcdbench.report.summary.internal.run.FaultTolerance;
-import org.etcdbench.report.summary.internal.run.Title;
+import org.etcdbench.report.util.Texts;
 
 /** Builds the {@link Headline} of a comparison from its key figures. */
 final class Headlines {

@@ -2,18 +2,16 @@ package org.etcdbench.report.summary;
 
 import java.util.Comparator;
 import java.util.List;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.report.common.internal.Texts;
+import org.etcdbench.core.util.Units;
+import org.etcdbench.report.compare.ComparedRows;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.compare.internal.ComparedRows;
-import org.etcdbench.report.summary.internal.run.Sentences;
-import org.etcdbench.report.summary.internal.run.Sentences.Role;
-import org.etcdbench.report.summary.internal.run.Title;
+import org.etcdbench.report.summary.Sentences.Role;
+import org.etcdbench.report.util.Texts;
 
 /** States the verdicts of an imported check, whose limits differ from those of etcd-bench. */
 final class ImportedChecks {

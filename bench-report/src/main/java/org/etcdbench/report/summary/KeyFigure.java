@@ -5,12 +5,11 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.compare.internal.DefaultComparison;
+import org.etcdbench.report.compare.DefaultComparison;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.LogEstimate;
-import org.etcdbench.report.summary.internal.run.CpuTimeMethod;
 import org.jspecify.annotations.Nullable;
 
 /**

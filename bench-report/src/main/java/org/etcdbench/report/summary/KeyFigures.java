@@ -16,17 +16,16 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.scenario.Watcher;
 import org.etcdbench.core.scenario.Watching;
+import org.etcdbench.report.compare.ComparedRows;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.ImportMatching;
+import org.etcdbench.report.compare.InvocationSpread;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.compare.RunPairs;
-import org.etcdbench.report.compare.internal.ComparedRows;
-import org.etcdbench.report.compare.internal.ImportMatching;
-import org.etcdbench.report.compare.internal.InvocationSpread;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.LogEstimate;
-import org.etcdbench.report.summary.internal.run.CpuTimeMethod;
 
 /** Chooses the test that represents each operation in the headline, and computes its figures. */
 final class KeyFigures {

@@ -15,13 +15,10 @@ import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
-import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.compare.Bottlenecks;
+import org.etcdbench.report.compare.ComparedRows;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.compare.internal.ComparedRows;
-import org.etcdbench.report.summary.internal.run.IdenticalMembers;
-import org.etcdbench.report.summary.internal.run.MemberResources;
-import org.etcdbench.report.summary.internal.run.OtherLimits;
+import org.etcdbench.report.util.Results;
 
 /** Finds the rows of a comparison that a CPU quota or shared CPUs affected. */
 final class MachineEffects {

@@ -8,9 +8,8 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.scaleout.Explanation;
-import org.etcdbench.report.scaleout.LatencySplit;
-import org.etcdbench.report.summary.internal.run.StoppedRuns;
+import org.etcdbench.report.quorum.Explanation;
+import org.etcdbench.report.quorum.LatencySplit;
 
 /** The summary's sentences about slow members and the leader. */
 record MemberRemarks(List<BenchResult> results, Comparison comparison, Explanation explanation) {

@@ -4,16 +4,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.ProfileTexts;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.ResumeLimits;
-import org.etcdbench.core.text.BuiltInProfiles;
-import org.etcdbench.report.common.internal.Results;
-import org.etcdbench.report.summary.internal.status.EarlyStop;
-import org.etcdbench.report.summary.internal.status.ReliableResult;
+import org.etcdbench.core.util.BuiltInProfiles;
+import org.etcdbench.core.util.ProfileTexts;
+import org.etcdbench.report.util.Results;
 
 /** Suggests a command that improves on a result; empty if no runnable command is known. */
 final class NextRun {

@@ -3,29 +3,25 @@ package org.etcdbench.report.summary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.GeneratorPauses;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.ResumedStop;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.result.internal.AuditRow;
+import org.etcdbench.core.result.derived.AuditRow;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.core.util.Units;
+import org.etcdbench.report.compare.ComparedRows;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.CompletedRuns;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.compare.internal.ComparedRows;
-import org.etcdbench.report.compare.internal.CompletedRuns;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
-import org.etcdbench.report.metric.internal.SideBySide;
+import org.etcdbench.report.metric.SideBySide;
 import org.etcdbench.report.summary.Objective.Outcome;
 import org.etcdbench.report.summary.Objective.Verdict;
-import org.etcdbench.report.summary.internal.status.GentleRun;
-import org.etcdbench.report.summary.internal.status.PausedRun;
-import org.etcdbench.report.summary.internal.status.TargetLatencies;
-import org.etcdbench.report.summary.internal.status.WithoutPauses;
 
 /** Checks measured figures against user-defined targets. */
 final class Objectives {

@@ -5,12 +5,11 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.util.Units;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.ProbeReads;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.compare.internal.ProbeReads;
 import org.etcdbench.report.metric.Metrics;
-import org.etcdbench.report.summary.internal.run.Title;
 
 /** Summarizes how long other clients' reads took, in the test that affected them most. */
 final class OtherClients {

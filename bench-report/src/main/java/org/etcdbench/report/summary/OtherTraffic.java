@@ -3,13 +3,12 @@ package org.etcdbench.report.summary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.util.Words;
+import org.etcdbench.report.compare.ComparedRows;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.compare.internal.ComparedRows;
-import org.etcdbench.report.compare.internal.OtherWrites;
-import org.etcdbench.report.compare.internal.SideNames;
-import org.etcdbench.report.summary.internal.run.Title;
+import org.etcdbench.report.compare.OtherWrites;
+import org.etcdbench.report.compare.SideNames;
 
 /** Says how much other clients wrote during the results, and whether that differs between them. */
 final class OtherTraffic {

@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Invocation;
@@ -12,11 +11,11 @@ import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.result.internal.Disturbances;
+import org.etcdbench.core.result.derived.Disturbances;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Outcome;
-import org.etcdbench.report.common.internal.Results;
-import org.etcdbench.report.summary.internal.status.Trouble;
+import org.etcdbench.core.util.Units;
+import org.etcdbench.report.util.Results;
 
 /** Says what to change after an open load did not reach its rate. */
 record RateAdvice(BenchResult result) {

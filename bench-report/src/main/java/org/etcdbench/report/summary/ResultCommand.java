@@ -1,6 +1,6 @@
 package org.etcdbench.report.summary;
 
-import static org.etcdbench.core.internal.ShellWords.quoted;
+import static org.etcdbench.core.util.ShellWords.quoted;
 
 import java.util.Arrays;
 import java.util.List;
@@ -16,9 +16,8 @@ import org.etcdbench.core.result.HostSetup;
 import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.result.Invocation.Argument;
 import org.etcdbench.core.result.MemberStatus;
-import org.etcdbench.core.text.BuiltInProfiles;
-import org.etcdbench.report.common.internal.Results;
-import org.etcdbench.report.summary.internal.status.GentleRun;
+import org.etcdbench.core.util.BuiltInProfiles;
+import org.etcdbench.report.util.Results;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package org.etcdbench.report.summary;
 
-import static org.etcdbench.core.internal.Units.PERCENT;
+import static org.etcdbench.core.util.Units.PERCENT;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,18 +15,17 @@ import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.etcdbench.core.internal.Units;
-import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.report.common.internal.Groups;
-import org.etcdbench.report.common.internal.Texts;
+import org.etcdbench.core.util.Units;
+import org.etcdbench.core.util.Words;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
-import org.etcdbench.report.summary.internal.run.Title;
+import org.etcdbench.report.util.Groups;
+import org.etcdbench.report.util.Texts;
 
 /** Describes the load that a cluster handled, for results without a {@link Headline}. */
 final class RunSentences {

@@ -7,11 +7,11 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.result.internal.BusiestThread;
+import org.etcdbench.core.result.derived.BusiestThread;
 import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.report.common.internal.Results;
+import org.etcdbench.report.util.Results;
 
 /**
  * Says what to change after a thread of the generator was saturated. Unlike a pause, that would

@@ -4,14 +4,13 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.report.common.internal.Results;
-import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.metric.Metrics;
-import org.etcdbench.report.summary.internal.status.Trouble;
+import org.etcdbench.report.util.Results;
+import org.etcdbench.report.util.Texts;
 
 /**
  * A compared test whose clients had trouble, or that no longer falls behind as its baseline did.

@@ -4,12 +4,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.util.Units;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.summary.internal.run.CpuTimeMethod;
-import org.etcdbench.report.summary.internal.run.MemberResources;
 
 /** Says how the one disk of local members limits a comparison of sizes. */
 record SharedDisk(MachineEffects effects) {

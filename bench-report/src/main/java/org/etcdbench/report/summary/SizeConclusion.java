@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.Units;
-import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.scenario.Operation;
-import org.etcdbench.report.common.internal.Groups;
-import org.etcdbench.report.common.internal.Texts;
+import org.etcdbench.core.util.Units;
+import org.etcdbench.core.util.Words;
 import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.util.Groups;
+import org.etcdbench.report.util.Texts;
 
 /**
  * Answers a comparison of cluster sizes in one sentence. It always names the writes, which bear the

@@ -3,10 +3,9 @@ package org.etcdbench.report.summary;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.etcdbench.report.compare.ComparedRows;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.compare.internal.ComparedRows;
 import org.etcdbench.report.metric.Metrics;
-import org.etcdbench.report.summary.internal.sizing.LinkCeiling;
 
 /**
  * States when a comparison of sizes on one machine holds for a real cluster.

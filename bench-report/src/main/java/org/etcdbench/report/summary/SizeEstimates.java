@@ -5,14 +5,10 @@ import java.util.stream.Stream;
 import org.apache.commons.math3.stat.StatUtils;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RunPairs;
 import org.etcdbench.report.stats.LogEstimate;
-import org.etcdbench.report.summary.internal.run.CpuBoundRate;
-import org.etcdbench.report.summary.internal.run.CpuTimeMethod;
-import org.etcdbench.report.summary.internal.run.OtherLimits;
-import org.etcdbench.report.summary.internal.status.ReliableResult;
+import org.etcdbench.report.util.Results;
 import org.jspecify.annotations.Nullable;
 
 /** Estimates from CPU time how throughput changes with the cluster size on separate machines. */

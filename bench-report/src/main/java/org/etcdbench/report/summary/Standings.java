@@ -8,28 +8,22 @@ import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.report.common.internal.Results;
+import org.etcdbench.core.util.Units;
+import org.etcdbench.report.compare.CompletedRuns;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.compare.internal.CompletedRuns;
 import org.etcdbench.report.summary.Standing.Badge;
-import org.etcdbench.report.summary.internal.sizing.KubernetesAnswer;
-import org.etcdbench.report.summary.internal.status.EarlyStop;
-import org.etcdbench.report.summary.internal.status.FailedCalls;
-import org.etcdbench.report.summary.internal.status.GentleRun;
-import org.etcdbench.report.summary.internal.status.ReliableResult;
-import org.etcdbench.report.summary.internal.status.RequestErrors;
+import org.etcdbench.report.util.Results;
 
 /** Determines the {@link Standing} of results. */
-final class Standings {
+public final class Standings {
   /** Steal time arrives in pauses, so a few points of it already make requests late. */
-  static final double NOTABLE_STEAL_POINTS = 5;
+  public static final double NOTABLE_STEAL_POINTS = 5;
 
   private static final int MAX_REASONS = 2;
 

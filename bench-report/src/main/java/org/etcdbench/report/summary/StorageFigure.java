@@ -1,7 +1,7 @@
 package org.etcdbench.report.summary;
 
-import static org.etcdbench.core.internal.Units.BYTES_PER_MIB;
-import static org.etcdbench.core.internal.Units.MS_PER_S;
+import static org.etcdbench.core.util.Units.BYTES_PER_MIB;
+import static org.etcdbench.core.util.Units.MS_PER_S;
 
 import java.util.List;
 import java.util.Locale;
@@ -11,13 +11,13 @@ import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.StorageRun;
 import org.etcdbench.core.result.StorageRun.Kind;
 import org.etcdbench.core.result.StorageRun.Memory;
 import org.etcdbench.core.result.StorageRun.Phase;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.core.util.Units;
 import org.etcdbench.report.metric.Metrics;
 
 /**
@@ -95,7 +95,7 @@ public enum StorageFigure {
     }
 
     /** Formats a value with a unit that suits its magnitude. */
-    String text(double value) {
+    public String text(double value) {
       return switch (this) {
         case MS -> Units.time(value);
         case SECONDS -> number(value) + " s";
@@ -119,7 +119,7 @@ public enum StorageFigure {
   }
 
   /** Whether the figure measures performance rather than the amount of data. */
-  boolean performance() {
+  public boolean performance() {
     return this != SIZE && this != RECOVERED;
   }
 

@@ -8,7 +8,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.StorageRun;
 import org.etcdbench.core.scenario.Database;
-import org.etcdbench.report.common.internal.Groups;
+import org.etcdbench.report.util.Groups;
 
 /**
  * All runs on one database.
@@ -22,7 +22,7 @@ public record StorageSize(Database database, String label, List<StorageRun> runs
   }
 
   /** The databases of a result by ascending size; empty unless it is a storage result. */
-  static Optional<List<StorageSize>> of(BenchResult result) {
+  public static Optional<List<StorageSize>> of(BenchResult result) {
     return result.disturbed().map(DisturbResult::storage).map(StorageSize::of);
   }
 
@@ -43,7 +43,7 @@ public record StorageSize(Database database, String label, List<StorageRun> runs
   }
 
   /** The median of a figure with its unit; empty if no run has it. */
-  Optional<String> text(StorageFigure figure) {
+  public Optional<String> text(StorageFigure figure) {
     return range(figure).map(range -> figure.unit().text(range.median()));
   }
 }

@@ -19,7 +19,7 @@ import org.etcdbench.core.scenario.Slo;
  * Checks targets for each database. They apply while all members serve clients: without an event,
  * during lists and during compaction. An operator moves clients off a member for the other events.
  */
-final class StorageTargets {
+public final class StorageTargets {
   private static final Map<Kind, String> PHASES =
       new EnumMap<>(
           Map.of(
@@ -130,7 +130,7 @@ final class StorageTargets {
         .max(Comparator.naturalOrder());
   }
 
-  static boolean appliesTo(Kind kind) {
+  public static boolean appliesTo(Kind kind) {
     return PHASES.containsKey(kind);
   }
 }

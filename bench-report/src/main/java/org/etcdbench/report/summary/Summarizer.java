@@ -9,20 +9,16 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.report.common.internal.Results;
+import org.etcdbench.report.compare.ComparedRows;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.CompletedRuns;
 import org.etcdbench.report.compare.Differences;
+import org.etcdbench.report.compare.ImportMatching;
+import org.etcdbench.report.compare.InvocationSpread;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.compare.internal.ComparedRows;
-import org.etcdbench.report.compare.internal.CompletedRuns;
-import org.etcdbench.report.compare.internal.ImportMatching;
-import org.etcdbench.report.compare.internal.InvocationSpread;
-import org.etcdbench.report.compare.internal.SweptSetting;
+import org.etcdbench.report.compare.SweptSetting;
 import org.etcdbench.report.metric.Metric;
-import org.etcdbench.report.summary.internal.run.CpuTimeMethod;
-import org.etcdbench.report.summary.internal.run.FaultTolerance;
-import org.etcdbench.report.summary.internal.run.Sentences;
-import org.etcdbench.report.summary.internal.run.Title;
+import org.etcdbench.report.util.Results;
 
 /** Assembles a {@link Summary} from its parts. */
 final class Summarizer {

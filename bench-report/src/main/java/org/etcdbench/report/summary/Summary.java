@@ -9,7 +9,7 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.compare.internal.DefaultComparison;
+import org.etcdbench.report.compare.DefaultComparison;
 import org.etcdbench.report.metric.Metric;
 
 /**

@@ -14,8 +14,6 @@ import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.summary.Objective.Outcome;
 import org.etcdbench.report.summary.Objective.Verdict;
-import org.etcdbench.report.summary.internal.status.PausedRun;
-import org.etcdbench.report.summary.internal.status.WithoutPauses;
 
 /**
  * Keeps what happened to the benchmark itself from deciding a target: a pause of the load generator

@@ -1,7 +1,7 @@
 package org.etcdbench.report.summary;
 
-import org.etcdbench.core.internal.Units;
-import org.etcdbench.report.compare.internal.ValueLabels;
+import org.etcdbench.core.util.Units;
+import org.etcdbench.report.compare.ValueLabels;
 
 /**
  * The words for one outcome of a target.

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.summary.Objective.Verdict;
+import org.etcdbench.report.util.Texts;
 
 /**
  * The targets of one result, and their joint verdict.

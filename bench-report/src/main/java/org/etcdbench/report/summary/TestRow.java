@@ -5,9 +5,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
-import org.etcdbench.core.internal.Units;
-import org.etcdbench.report.common.internal.Texts;
-import org.etcdbench.report.digits.ComparedFigures;
+import org.etcdbench.core.util.Units;
+import org.etcdbench.report.util.ComparedFigures;
+import org.etcdbench.report.util.Texts;
 
 /**
  * The measurements of one test, for each value of the compared key.

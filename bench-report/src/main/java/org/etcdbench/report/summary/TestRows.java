@@ -6,22 +6,20 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.ScheduleResult;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.report.common.internal.Results;
-import org.etcdbench.report.common.internal.StatedKeys;
+import org.etcdbench.core.util.Units;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
-import org.etcdbench.report.summary.internal.status.ProblemWords;
-import org.etcdbench.report.table.PhaseLine;
+import org.etcdbench.report.util.Results;
+import org.etcdbench.report.util.StatedKeys;
 
 /** Computes the figures of a comparison's tests, once for each. */
 final class TestRows {

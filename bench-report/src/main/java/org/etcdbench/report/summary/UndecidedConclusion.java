@@ -4,10 +4,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.etcdbench.report.common.internal.ChangeFormat;
+import org.etcdbench.report.compare.ComparedRows;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Differences;
-import org.etcdbench.report.compare.internal.ComparedRows;
+import org.etcdbench.report.util.ChangeFormat;
 
 /**
  * Answers a comparison of separate invocations in which no change is significant. That is good news

@@ -11,12 +11,10 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.report.common.internal.OtherProcesses;
-import org.etcdbench.report.common.internal.Results;
+import org.etcdbench.report.compare.InvocationError;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.compare.internal.pairing.InvocationError;
-import org.etcdbench.report.summary.internal.status.EarlyStop;
-import org.etcdbench.report.summary.internal.status.RequestErrors;
+import org.etcdbench.report.util.OtherProcesses;
+import org.etcdbench.report.util.Results;
 
 /**
  * The caveats that call for action, if they can have changed the answer. The full report has the

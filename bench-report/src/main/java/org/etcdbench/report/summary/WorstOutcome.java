@@ -9,13 +9,12 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.report.common.internal.ChangeFormat;
-import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.summary.internal.status.Trouble;
+import org.etcdbench.report.util.ChangeFormat;
+import org.etcdbench.report.util.Texts;
 
 /**
  * Finds the worst thing that happened to clients, so that a comparison does not begin with a calm

@@ -1,6 +1,6 @@
 package org.etcdbench.report.trend;
 
-import org.etcdbench.core.internal.Require;
+import org.etcdbench.core.util.Require;
 
 /**
  * The thresholds for reporting a change.

@@ -10,12 +10,9 @@ import org.etcdbench.core.result.MemberCost;
 import org.etcdbench.core.result.MemberCosts;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.ScenarioSummary;
-import org.etcdbench.report.metric.internal.WalCounter;
+import org.etcdbench.report.metric.WalCounter;
 import org.etcdbench.report.stats.LogEstimate;
 import org.etcdbench.report.stats.RatioEstimate;
-import org.etcdbench.report.trend.internal.PairRatio;
-import org.etcdbench.report.trend.internal.Pairs;
-import org.etcdbench.report.trend.internal.ReferenceBuild;
 
 /**
  * One test on both sides of a pair.

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityResult.End;
@@ -16,6 +15,7 @@ import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.core.util.Median;
 import org.etcdbench.report.metric.Metric;
 
 /**

@@ -18,11 +18,8 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.RowLabels;
 import org.etcdbench.report.compare.RowPattern;
 import org.etcdbench.report.metric.Metric;
-import org.etcdbench.report.metric.internal.SideBySide;
-import org.etcdbench.report.metric.internal.WalCounter;
-import org.etcdbench.report.trend.internal.PairRatio;
-import org.etcdbench.report.trend.internal.Pairs;
-import org.etcdbench.report.trend.internal.ReferenceBuild;
+import org.etcdbench.report.metric.SideBySide;
+import org.etcdbench.report.metric.WalCounter;
 
 /** Groups the rows of results into series, and analyzes each series. */
 final class SeriesBuilder {

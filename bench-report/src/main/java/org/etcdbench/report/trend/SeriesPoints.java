@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.RandomAccess;
 import org.etcdbench.core.result.ResultSummary;
-import org.etcdbench.report.trend.internal.PairRatio;
 
 /** An immutable list of points that uses a third of the memory of separate objects. */
 final class SeriesPoints extends AbstractList<TrendPoint> implements RandomAccess {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
-import org.etcdbench.report.common.internal.Groups;
+import org.etcdbench.report.util.Groups;
 
 /**
  * Divides a series where its points stop being comparable: at another reference, or another

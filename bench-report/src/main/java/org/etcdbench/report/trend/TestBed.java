@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import org.etcdbench.core.result.EnvironmentKey;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ResultSummary;
-import org.etcdbench.report.trend.internal.Pairs;
 
 /**
  * The profile and environment of a measurement. Points from different test beds are never compared.

@@ -7,10 +7,10 @@ import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.result.MemberCost;
 import org.etcdbench.core.result.MemberCosts;
 import org.etcdbench.core.result.ScenarioSummary;
+import org.etcdbench.core.util.Median;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 

@@ -3,7 +3,6 @@ package org.etcdbench.report.trend;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
-import org.etcdbench.report.trend.internal.PairRatio;
 
 /**
  * The value of a series in one result.

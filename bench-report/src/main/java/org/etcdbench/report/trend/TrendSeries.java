@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.stats.Sample;
-import org.etcdbench.report.trend.internal.ChangeWindow;
 
 /**
  * One metric of one row over time, on one test bed. All lists are chronological. In a series of

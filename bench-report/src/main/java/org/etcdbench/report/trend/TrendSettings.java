@@ -1,6 +1,6 @@
 package org.etcdbench.report.trend;
 
-import static org.etcdbench.core.internal.Units.PERCENT;
+import static org.etcdbench.core.util.Units.PERCENT;
 
 import java.util.List;
 import org.etcdbench.report.compare.RowPattern;

@@ -9,15 +9,15 @@ import org.etcdbench.core.result.EnvironmentKey;
 import org.etcdbench.core.result.OpenSamples;
 import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
-import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.ScenarioBuilder;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.report.format.StoredImport;
+import org.etcdbench.testing.RecordBuilder;
 import org.junit.jupiter.api.Test;
 
 class ComparabilityTest {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.result.internal.AuditRow;
+import org.etcdbench.core.result.derived.AuditRow;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
@@ -15,9 +15,9 @@ import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.ScenarioBuilder;
 import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Target;
-import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.junit.jupiter.api.Test;
 
 class RowWordsTest {

@@ -17,13 +17,13 @@ import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.format.internal.export.JsonFormat;
+import org.etcdbench.report.export.JsonFormat;
 import org.etcdbench.report.metric.Metrics;
-import org.etcdbench.report.table.Pair;
-import org.etcdbench.report.table.RowGroup;
+import org.etcdbench.report.view.detail.Pair;
+import org.etcdbench.report.view.detail.RowGroup;
+import org.etcdbench.testing.RecordBuilder;
 import org.junit.jupiter.api.Test;
 
 class ComparedCostsTest {

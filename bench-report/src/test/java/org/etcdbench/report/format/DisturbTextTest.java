@@ -13,13 +13,14 @@ import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.WriteAudit;
-import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Operation;
-import org.etcdbench.report.internal.doc.Block;
-import org.etcdbench.report.internal.view.disturb.DisturbView;
-import org.etcdbench.report.internal.write.TerminalWriter;
-import org.etcdbench.report.summary.DisturbAnswer;
-import org.etcdbench.report.summary.DisturbAnswer.Standing;
+import org.etcdbench.report.disturb.DisturbAnswer;
+import org.etcdbench.report.disturb.DisturbAnswer.Standing;
+import org.etcdbench.report.disturb.DisturbJson;
+import org.etcdbench.report.disturb.DisturbView;
+import org.etcdbench.report.doc.Block;
+import org.etcdbench.report.write.TerminalWriter;
+import org.etcdbench.testing.RecordBuilder;
 import org.junit.jupiter.api.Test;
 
 /** The reports of a disturb result in each format. */

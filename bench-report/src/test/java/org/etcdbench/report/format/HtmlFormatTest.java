@@ -23,13 +23,13 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.SeriesColumn;
 import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.core.result.SeriesPoint;
-import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.scenario.internal.ScenarioBuilder;
-import org.etcdbench.core.tier.QuickSystemTest;
+import org.etcdbench.core.scenario.ScenarioBuilder;
+import org.etcdbench.testing.RecordBuilder;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +39,7 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 
-class HtmlFormatTest {
+public class HtmlFormatTest {
   private static final int MEGABYTE = 1_000_000;
   private static final Instant START = Instant.parse("2026-01-31T12:01:00Z");
   private static final Pattern STYLE = Pattern.compile("(?s)(<style>).*?(</style>)");
@@ -65,7 +65,7 @@ class HtmlFormatTest {
     Resources.assertIsGolden(skeleton(html), "troubled-report.html");
   }
 
-  static String withoutStyleSheet(String html) {
+  public static String withoutStyleSheet(String html) {
     return STYLE.matcher(html).replaceAll("$1$2");
   }
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.report.internal.view.run.BottleneckSectionTest;
+import org.etcdbench.report.view.detail.BottleneckSectionTest;
 import org.junit.jupiter.api.Test;
 
 class JsonFormatTest {

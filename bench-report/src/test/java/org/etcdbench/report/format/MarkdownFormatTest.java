@@ -6,7 +6,7 @@ import java.io.IOException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ResultSamples;
-import org.etcdbench.report.internal.view.run.BottleneckSectionTest;
+import org.etcdbench.report.view.detail.BottleneckSectionTest;
 import org.junit.jupiter.api.Test;
 
 class MarkdownFormatTest {

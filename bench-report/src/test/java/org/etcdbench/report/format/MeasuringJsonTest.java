@@ -6,24 +6,29 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.etcdbench.core.api.JsonContract;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.ResultStore;
-import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.capacity.CapacityJson;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.disturb.DisturbComparison;
+import org.etcdbench.report.disturb.DisturbJson;
+import org.etcdbench.report.disturb.StorageComparison;
+import org.etcdbench.report.disturb.StorageJson;
 import org.etcdbench.report.gate.Gate;
+import org.etcdbench.report.gate.GateAnswer;
 import org.etcdbench.report.gate.GateReport;
-import org.etcdbench.report.internal.scaleout.MembershipPlan;
-import org.etcdbench.report.internal.scaleout.PredictionCheck;
+import org.etcdbench.report.gate.TurnsJson;
+import org.etcdbench.report.gate.TurnsTextTest;
 import org.etcdbench.report.scaleout.Forecast;
 import org.etcdbench.report.scaleout.Forecaster;
+import org.etcdbench.report.scaleout.MembershipPlan;
 import org.etcdbench.report.scaleout.NewMembers;
+import org.etcdbench.report.scaleout.PredictionCheck;
 import org.etcdbench.report.summary.CapacitySamples;
-import org.etcdbench.report.summary.DisturbComparison;
-import org.etcdbench.report.summary.GateAnswer;
-import org.etcdbench.report.summary.StorageComparison;
 import org.etcdbench.report.summary.StorageSamples;
+import org.etcdbench.testing.RecordBuilder;
+import org.etcdbench.testing.contract.JsonContract;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class MeasuringJsonTest {
   private static final Path STORED =
-      Path.of("../bench-core/src/test/resources/org/etcdbench/core/result/store");
+      Path.of("../bench-model/src/test/resources/org/etcdbench/core/result/store");
   private static final Path REFERENCE =
       Path.of("../results/reference/20270105T195943Z-cluster-size");
   private static final String DISTURB = "disturb and storage as JSON";

@@ -23,7 +23,7 @@ import org.w3c.dom.Element;
 class PageBarsTest {
   private static final Path KUBERNETES =
       Path.of(
-          "../bench-core/src/test/resources/org/etcdbench/core/result/store/8f97aa79/kubernetes");
+          "../bench-model/src/test/resources/org/etcdbench/core/result/store/8f97aa79/kubernetes");
 
   /** The cell of each bar, which is the first of its row. */
   private static List<Element> cells(BenchResult result) throws Exception {

@@ -13,11 +13,11 @@ import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.report.internal.view.summary.SummaryView;
-import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.summary.Figures;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.TestRow;
+import org.etcdbench.report.view.SummaryView;
+import org.etcdbench.report.write.TerminalWriter;
 import org.junit.jupiter.api.Test;
 
 class SummaryLayoutTest {

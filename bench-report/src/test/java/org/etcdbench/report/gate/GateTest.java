@@ -15,15 +15,13 @@ import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
-import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.compare.RowPattern;
-import org.etcdbench.report.internal.view.gate.GateView;
-import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.metric.Metrics;
-import org.etcdbench.report.summary.GateAnswer;
 import org.etcdbench.report.summary.Targets;
+import org.etcdbench.report.write.TerminalWriter;
+import org.etcdbench.testing.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 

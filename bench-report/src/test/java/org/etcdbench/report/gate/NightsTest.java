@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
-import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.Prediction;
 import org.etcdbench.report.stats.Predictions;
 import org.etcdbench.report.stats.RatioEstimate;
 import org.etcdbench.report.stats.RunScores;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 
 /**

@@ -13,14 +13,13 @@ import java.util.stream.IntStream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.store.ResultStore;
-import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.report.compare.Difference;
-import org.etcdbench.report.gate.internal.Suspicion;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.Prediction;
 import org.etcdbench.report.stats.Predictions;
 import org.etcdbench.report.stats.RunScores;
+import org.etcdbench.testing.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class SuspicionRatesTest {
   private static final Path MEASURED =
-      Path.of("../bench-core/src/test/results/20261220T081150Z-cluster-size");
+      Path.of("../bench-model/src/test/results/20261220T081150Z-cluster-size");
   private static final int SERIES = Integer.getInteger("suspicion.series", 500);
 
   /** The thresholds were chosen with seed 1. */

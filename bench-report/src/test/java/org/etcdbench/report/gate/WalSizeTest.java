@@ -12,13 +12,13 @@ import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.metric.CostSamples;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.trend.Trend;
 import org.etcdbench.report.trend.TrendMetric;
 import org.etcdbench.report.trend.TrendSettings;
+import org.etcdbench.testing.RecordBuilder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -12,9 +12,9 @@ import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
-import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.testing.RecordBuilder;
 
 /**
  * Results with members' metrics, for a build whose properties are factors of a usual build's.

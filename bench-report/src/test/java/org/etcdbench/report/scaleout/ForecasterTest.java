@@ -14,12 +14,9 @@ import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Rate;
-import org.etcdbench.core.tier.QuickSystemTest;
-import org.etcdbench.report.format.ForecastJson;
-import org.etcdbench.report.internal.scaleout.MembershipPlan;
-import org.etcdbench.report.internal.view.forecast.ForecastView;
-import org.etcdbench.report.internal.write.MarkdownWriter;
-import org.etcdbench.report.internal.write.TerminalWriter;
+import org.etcdbench.report.write.MarkdownWriter;
+import org.etcdbench.report.write.TerminalWriter;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 
 class ForecasterTest {

@@ -9,9 +9,8 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.ClosedLoad;
-import org.etcdbench.core.tier.QuickSystemTest;
-import org.etcdbench.report.internal.scaleout.MembershipPlan;
-import org.etcdbench.report.summary.internal.run.FaultTolerance;
+import org.etcdbench.report.summary.FaultTolerance;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 
 @QuickSystemTest

@@ -8,14 +8,9 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.ClosedLoad;
-import org.etcdbench.core.tier.QuickSystemTest;
-import org.etcdbench.report.format.SavedPredictions;
-import org.etcdbench.report.internal.scaleout.MembershipPlan;
-import org.etcdbench.report.internal.scaleout.PredictionCheck;
-import org.etcdbench.report.internal.scaleout.PredictionCheck.Resemblance;
-import org.etcdbench.report.internal.scaleout.SavedForecast;
-import org.etcdbench.report.internal.view.forecast.PredictionCheckView;
-import org.etcdbench.report.internal.write.TerminalWriter;
+import org.etcdbench.report.scaleout.PredictionCheck.Resemblance;
+import org.etcdbench.report.write.TerminalWriter;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 
 @QuickSystemTest

@@ -22,8 +22,7 @@ import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Rate;
-import org.etcdbench.core.tier.QuickSystemTest;
-import org.etcdbench.report.internal.scaleout.MembershipPlan;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 

@@ -23,14 +23,14 @@ import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RoundTrips;
 import org.etcdbench.core.result.RunResult;
-import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.testing.RecordBuilder;
 
 /** Builds results of writes to the leader, m1, with ten seconds of synthetic metrics. */
-final class WriteSamples {
+public final class WriteSamples {
   private static final Instant FROM = Instant.parse("2026-01-31T12:00:00Z");
   private static final int SECONDS = 10;
 
@@ -89,12 +89,12 @@ final class WriteSamples {
     return this;
   }
 
-  WriteSamples row(Load load, double latencyMs, double... syncMs) {
+  public WriteSamples row(Load load, double latencyMs, double... syncMs) {
     return row(load, latencyMs, Map.of(), syncMs);
   }
 
   /** Adds a row of three runs. Round-trip times to the leader default to 0.2 ms. */
-  WriteSamples row(
+  public WriteSamples row(
       Load load, double latencyMs, Map<String, Double> roundTripsMs, double... syncMs) {
     Scenario one = ResultSamples.put(syncMs.length);
     Scenario test = one.with(load, one.warmup(), one.measurement());
@@ -204,12 +204,12 @@ final class WriteSamples {
                 100, 100 * syncMs / 1e3, index == 0 ? List.of() : followerBuckets)));
   }
 
-  WriteSamples slowedOnPurpose() {
+  public WriteSamples slowedOnPurpose() {
     samples.environment(ResultSamples.withWhatIf("sync-delay=m4-m7=25ms"));
     return this;
   }
 
-  BenchResult build() {
+  public BenchResult build() {
     return samples.build();
   }
 }

@@ -11,7 +11,7 @@ import java.util.Random;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.distribution.TDistribution;
-import org.etcdbench.core.tier.QuickSystemTest;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 
 class PredictionsTest {

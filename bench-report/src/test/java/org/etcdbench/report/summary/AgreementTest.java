@@ -18,22 +18,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.ResultStore;
-import org.etcdbench.core.tier.QuickSystemTest;
-import org.etcdbench.report.common.internal.ChangeFormat;
+import org.etcdbench.core.util.Units;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.doc.Block;
+import org.etcdbench.report.doc.Table;
 import org.etcdbench.report.format.ComparisonJson;
 import org.etcdbench.report.format.KeptResultJson;
 import org.etcdbench.report.format.ReportFormats;
-import org.etcdbench.report.internal.doc.Block;
-import org.etcdbench.report.internal.doc.Table;
-import org.etcdbench.report.internal.view.Views;
-import org.etcdbench.report.internal.view.summary.SummaryView;
+import org.etcdbench.report.format.Views;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.HeadlineChange.Basis;
 import org.etcdbench.report.summary.HeadlineChange.Quantity;
+import org.etcdbench.report.util.ChangeFormat;
+import org.etcdbench.report.view.SummaryView;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +45,7 @@ class AgreementTest {
   private static final int SEEDS = 30;
   private static final List<Path> STORED =
       List.of(
-          Path.of("../bench-core/src/test/resources/org/etcdbench/core/result/store"),
+          Path.of("../bench-model/src/test/resources/org/etcdbench/core/result/store"),
           Path.of("../results/reference"));
 
   private static final JsonMapper JSON = new JsonMapper();

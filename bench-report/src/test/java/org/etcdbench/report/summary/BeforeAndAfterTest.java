@@ -12,7 +12,6 @@ import org.etcdbench.core.result.OpenSamples;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
-import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.OpenLoad;
@@ -21,6 +20,7 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.testing.RecordBuilder;
 import org.junit.jupiter.api.Test;
 
 class BeforeAndAfterTest {

@@ -12,7 +12,6 @@ import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.TrialExclusion;
 import org.etcdbench.core.result.TrialReason;
 import org.etcdbench.core.result.TrialVerdict;
-import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
@@ -20,8 +19,9 @@ import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.ScenarioBuilder;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.core.scenario.internal.ScenarioBuilder;
+import org.etcdbench.testing.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** Synthetic capacity searches. */

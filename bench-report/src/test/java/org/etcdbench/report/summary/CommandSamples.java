@@ -16,8 +16,8 @@ import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.sample.RecordBuilder;
-import org.etcdbench.core.text.BuiltInProfiles;
+import org.etcdbench.core.util.BuiltInProfiles;
+import org.etcdbench.testing.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** Results with a recorded command line, or with only the cluster kind, as in older releases. */

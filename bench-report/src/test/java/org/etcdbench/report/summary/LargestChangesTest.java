@@ -8,12 +8,12 @@ import java.util.List;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ResultSamples;
-import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.metric.CostSamples;
+import org.etcdbench.testing.RecordBuilder;
 import org.junit.jupiter.api.Test;
 
 class LargestChangesTest {

@@ -19,12 +19,12 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.ServerCount;
 import org.etcdbench.core.result.Verdict;
-import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.testing.RecordBuilder;
 
 /** Seeded results that vary in sizes, CPU limits, runs, noise, bottlenecks and validity. */
 final class RandomResults {

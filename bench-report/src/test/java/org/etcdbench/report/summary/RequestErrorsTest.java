@@ -8,8 +8,8 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
-import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.testing.RecordBuilder;
 import org.junit.jupiter.api.Test;
 
 class RequestErrorsTest {

@@ -15,7 +15,7 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.report.compare.internal.ResumedStops;
+import org.etcdbench.report.compare.ResumedStops;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.gate.Gate;
 import org.etcdbench.report.gate.GateRules;

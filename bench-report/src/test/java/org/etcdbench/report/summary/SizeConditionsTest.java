@@ -9,7 +9,6 @@ import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.report.summary.internal.sizing.LinkCeiling;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -16,13 +16,13 @@ import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
-import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.ScenarioBuilder;
 import org.etcdbench.core.scenario.Target;
-import org.etcdbench.core.scenario.internal.ScenarioBuilder;
+import org.etcdbench.testing.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** The tests of the profile quick with 3 and 7 members on 2 CPUs, under different CPU limits. */

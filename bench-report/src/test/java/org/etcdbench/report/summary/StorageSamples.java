@@ -14,11 +14,11 @@ import org.etcdbench.core.result.StorageRun.Memory;
 import org.etcdbench.core.result.StorageRun.Phase;
 import org.etcdbench.core.result.StorageRun.Requests;
 import org.etcdbench.core.result.WriteAudit;
-import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Database;
 import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.ScenarioBuilder;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.core.scenario.internal.ScenarioBuilder;
+import org.etcdbench.testing.RecordBuilder;
 
 /** Synthetic storage results. */
 public final class StorageSamples {
@@ -31,7 +31,7 @@ public final class StorageSamples {
     return run(sizeMib, run, writes(2000, 0, compactionP99Ms));
   }
 
-  static StorageRun run(long sizeMib, int run, Requests compacting) {
+  public static StorageRun run(long sizeMib, int run, Requests compacting) {
     long bytes = sizeMib << 20;
     return new StorageRun(
         new Database(bytes),
@@ -46,7 +46,7 @@ public final class StorageSamples {
         List.of(new Memory("m1", bytes + (64 << 20), 64 << 20, bytes)));
   }
 
-  static Requests writes(long ok, long failed, double p99Ms) {
+  public static Requests writes(long ok, long failed, double p99Ms) {
     return new Requests(
         Operation.PUT,
         ok,

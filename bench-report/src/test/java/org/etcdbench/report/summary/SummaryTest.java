@@ -14,16 +14,16 @@ import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.ScenarioBuilder;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.Target;
-import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.report.format.StoredImport;
 import org.etcdbench.report.summary.Standing.Badge;
+import org.etcdbench.testing.RecordBuilder;
 import org.junit.jupiter.api.Test;
 
 class SummaryTest {

@@ -4,12 +4,12 @@ import java.util.List;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ResultSamples;
-import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.scenario.internal.ScenarioBuilder;
+import org.etcdbench.core.scenario.ScenarioBuilder;
+import org.etcdbench.testing.RecordBuilder;
 
 /** Writes with 1, 16, 64 and 128 clients, on 3 and on 7 members. */
 final class SweepSamples {

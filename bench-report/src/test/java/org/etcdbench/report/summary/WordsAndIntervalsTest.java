@@ -14,15 +14,15 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultSamples;
-import org.etcdbench.report.common.internal.ChangeFormat;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.Differences;
+import org.etcdbench.report.format.ComparisonView;
 import org.etcdbench.report.format.ReportFormats;
-import org.etcdbench.report.internal.view.run.ComparisonView;
-import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.RatioEstimate;
+import org.etcdbench.report.util.ChangeFormat;
+import org.etcdbench.report.write.TerminalWriter;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a report says "no difference" only if the printed interval agrees. */

@@ -14,9 +14,9 @@ import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.ScenarioSummary;
 import org.etcdbench.core.result.Verdict;
-import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.summary.CapacitySamples;
+import org.etcdbench.testing.RecordBuilder;
 
 /** Builds deterministic synthetic results, one per night from 1 January 2026. */
 public final class Nights {

@@ -13,13 +13,12 @@ import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ResultSummary;
-import org.etcdbench.core.sample.RecordBuilder;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.compare.RowPattern;
 import org.etcdbench.report.metric.Metrics;
-import org.etcdbench.report.summary.TrendAnswer;
 import org.etcdbench.report.trend.TrendChange.Meaning;
+import org.etcdbench.testing.RecordBuilder;
 import org.junit.jupiter.api.Test;
 
 class TrendTest {

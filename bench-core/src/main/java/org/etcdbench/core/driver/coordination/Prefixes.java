@@ -1,7 +1,7 @@
 package org.etcdbench.core.driver.coordination;
 
 import com.google.protobuf.ByteString;
-import org.etcdbench.core.internal.RangeEnd;
+import org.etcdbench.core.util.RangeEnd;
 
 /** Key ranges. Internal to the drivers. */
 public final class Prefixes {

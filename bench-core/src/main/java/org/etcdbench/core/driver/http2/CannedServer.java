@@ -18,8 +18,8 @@ import java.security.GeneralSecurityException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
-import org.etcdbench.core.driver.internal.libraries.NettyTransport;
-import org.etcdbench.core.internal.NativeLibraries;
+import org.etcdbench.cluster.grpc.NettyTransport;
+import org.etcdbench.core.util.NativeLibraries;
 
 /**
  * A server on loopback for warming up the lean driver. It has almost no code of its own, whereas a

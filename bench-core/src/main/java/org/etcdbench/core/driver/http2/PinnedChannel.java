@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
-import org.etcdbench.core.driver.internal.libraries.LoopTicker;
+import org.etcdbench.core.driver.libraries.LoopTicker;
 import org.jspecify.annotations.Nullable;
 
 /**

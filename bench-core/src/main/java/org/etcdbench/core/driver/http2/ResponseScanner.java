@@ -2,7 +2,7 @@ package org.etcdbench.core.driver.http2;
 
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
-import org.etcdbench.core.internal.ResponseLimit;
+import org.etcdbench.core.util.ResponseLimit;
 import org.jspecify.annotations.Nullable;
 
 /**

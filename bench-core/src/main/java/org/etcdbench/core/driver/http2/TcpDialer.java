@@ -19,7 +19,7 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import org.etcdbench.core.driver.internal.libraries.NettyTransport;
+import org.etcdbench.cluster.grpc.NettyTransport;
 import org.jspecify.annotations.Nullable;
 
 /** Connects to a host name or IP address, trying each resolved address in turn. */

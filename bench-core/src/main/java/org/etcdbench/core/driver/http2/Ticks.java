@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.etcdbench.core.driver.internal.libraries.LoopTicker;
-import org.etcdbench.core.internal.DeadlineTicks;
+import org.etcdbench.core.driver.libraries.LoopTicker;
+import org.etcdbench.core.util.DeadlineTicks;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,7 +4,7 @@ import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
-import org.etcdbench.core.internal.ResponseLimit;
+import org.etcdbench.core.util.ResponseLimit;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package org.etcdbench.core.observe.probe;
 
-import static org.etcdbench.core.internal.Units.NS_PER_MS;
+import static org.etcdbench.core.util.Units.NS_PER_MS;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -14,18 +14,18 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
-import org.etcdbench.core.cluster.Cluster;
-import org.etcdbench.core.cluster.internal.LoadTls;
+import org.etcdbench.cluster.Cluster;
+import org.etcdbench.cluster.grpc.DriverSettings;
+import org.etcdbench.cluster.grpc.Endpoint;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
-import org.etcdbench.core.driver.DriverSettings;
 import org.etcdbench.core.driver.Drivers;
-import org.etcdbench.core.driver.Endpoint;
-import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.driver.LoadTls;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.MemberLatency;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.core.util.Units;
 import org.etcdbench.core.workload.Request;
 
 /**

@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 import org.etcdbench.core.driver.Completion;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.MemberLatency;
-import org.etcdbench.core.result.internal.Timeouts;
+import org.etcdbench.core.result.derived.Timeouts;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.time.Time;
 

@@ -1,6 +1,6 @@
 package org.etcdbench.core.observe.probe;
 
-import static org.etcdbench.core.internal.Units.NS_PER_MS;
+import static org.etcdbench.core.util.Units.NS_PER_MS;
 
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -9,7 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.etcdbench.core.internal.Median;
+import org.etcdbench.core.util.Median;
 
 /** A sliding window of probes for evaluating percentiles. Not thread-safe. */
 final class RecentProbes {

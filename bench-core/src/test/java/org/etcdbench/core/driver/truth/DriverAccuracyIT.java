@@ -10,7 +10,7 @@ import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.DriverSamples;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.scenario.DriverKind;
-import org.etcdbench.core.tier.TimingTest;
+import org.etcdbench.testing.tier.TimingTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

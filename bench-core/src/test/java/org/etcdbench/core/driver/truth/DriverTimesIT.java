@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import org.etcdbench.core.Await;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.DriverSamples;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.workload.RequestSamples;
+import org.etcdbench.testing.Await;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -17,7 +17,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.cluster.grpc.Endpoint;
 
 /**
  * A fake etcd KV server (Put and Range, without TLS) that responds as its {@link Program} specifies

@@ -33,7 +33,7 @@ import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
-import org.etcdbench.core.result.internal.Disturbances;
+import org.etcdbench.core.result.derived.Disturbances;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;

@@ -1,0 +1,249 @@
+package org.etcdbench.runner;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.etcdbench.cluster.ClusterException;
+import org.etcdbench.cluster.binary.EtcdBinaries;
+import org.etcdbench.cluster.binary.EtcdBinary;
+import org.etcdbench.cluster.binary.PlannedBinary;
+import org.etcdbench.cluster.local.LocalClusters;
+import org.etcdbench.core.disturb.DisturbPlan;
+import org.etcdbench.core.disturb.ScriptKind;
+import org.etcdbench.core.plan.Action;
+import org.etcdbench.core.plan.DisturbEvent;
+import org.etcdbench.core.plan.Plan;
+import org.etcdbench.core.plan.Script;
+import org.etcdbench.core.scenario.CpuDemand;
+import org.etcdbench.core.scenario.EtcdArgs;
+
+/** Checks a script of events against the etcd versions that will run it, before anything starts. */
+record DisturbPlanner(
+    LocalEtcd etcd,
+    Site site,
+    ClusterFactory clusters,
+    Map<String, String> environment,
+    Consumer<String> progress,
+    Consumer<String> warnings) {
+
+  /** The oldest patches from which etcd's guides allow an upgrade to the next minor version. */
+  private static final List<Release> OLDEST_UPGRADABLE =
+      List.of(new Release(5, 32), new Release(6, 11));
+
+  /** The minor and patch number of an etcd 3 release. */
+  record Release(int minor, int patch) {
+
+    static Release of(String version) {
+      String[] numbers = version.split("\\D", -1);
+      return new Release(Integer.parseInt(numbers[1]), Integer.parseInt(numbers[2]));
+    }
+
+    /**
+     * Whether this release adds members while a voter is down ({@code mayAddMember} in server.go).
+     */
+    boolean addsWhileVoterIsDown() {
+      return minor > 6 || (minor == 6 && patch >= 11) || (minor == 5 && patch >= 30);
+    }
+  }
+
+  static Script script(Plan plan) {
+    if (plan.source().script().isEmpty()) {
+      throw new RunRefusedException("specify at least one event, such as --event kill-leader@30s");
+    }
+    return RunRefusedException.checked(() -> Script.parse(plan.source().script()));
+  }
+
+  /** Returns a plan's CPU demand, including the members that its events add. */
+  static CpuDemand cpuDemand(Plan plan) {
+    CpuDemand demand = plan.cpuDemand();
+    if (plan.source().script().isEmpty()) {
+      return demand;
+    }
+    int peak = peakSize(script(plan), demand.largest());
+    return new CpuDemand(demand.asked(), List.of(peak), demand.saturates(), demand.pairing());
+  }
+
+  /** The most members at any time. A replacement starts after the old member has ended. */
+  static int peakSize(Script script, int members) {
+    int size = members;
+    int peak = members;
+    for (DisturbEvent event : script.events()) {
+      if (event.action() == Action.ADD) {
+        size++;
+      } else if (event.action() == Action.REMOVE) {
+        size--;
+      }
+      peak = Math.max(peak, size);
+    }
+    return peak;
+  }
+
+  /**
+   * Checks a plan, and finds the binaries of its upgrades.
+   *
+   * @param asked a disturbance, or a run that sizes storage
+   */
+  DisturbPlan plan(Plan plan, Experiment asked) throws ClusterException, InterruptedException {
+    boolean allowQuorumLoss =
+        asked instanceof Experiment.Disturb disturb && disturb.allowQuorumLoss();
+    ScriptKind kind = asked instanceof Experiment.Run ? ScriptKind.STORAGE : ScriptKind.IMPACT;
+    Script script = script(plan);
+    int members = plan.sizes().get(0);
+    // mistakes that do not depend on the version are reported before any download
+    RunRefusedException.checked(() -> kind.plan(plan, script, Map.of()));
+    check(script, members, allowQuorumLoss, new Script.JoinRules(Integer.MAX_VALUE, true));
+    if (script.events().stream().anyMatch(event -> event.action() == Action.CUT_OFF)) {
+      requireCutOff();
+    }
+    if (script.has(Action.STALL)) {
+      requireSyncs(plan);
+      clusters.requireStalls(plan, site);
+    }
+    if (kind == ScriptKind.IMPACT) {
+      FewConnections.warning(plan, members).ifPresent(warnings);
+    }
+    Optional<String> version = clusters.planned(etcd, plan, progress).version();
+    boolean addsWhileDown = mayAddWhileVoterIsDown(version);
+    Map<String, Path> binaries = new HashMap<>();
+    for (DisturbEvent event : script.events()) {
+      if (event.action() == Action.UPGRADE) {
+        PlannedBinary target = clusters.plannedUpgrade(event.version(), progress);
+        if (version.isPresent() && target.version().isPresent()) {
+          checkUpgrade(event, version.get(), target.version().get(), authenticates(plan))
+              .ifPresent(warnings);
+        }
+        if (target.file().isPresent()) {
+          requireArguments(event, target.file().get(), plan.etcdArgs());
+          binaries.put(event.version(), target.file().get().path());
+        }
+        if (version.isEmpty() || target.file().isEmpty()) {
+          warnings.accept(
+              "event " + event.text() + " is not fully checked until etcd is downloaded");
+        }
+        version = target.version();
+        addsWhileDown |= mayAddWhileVoterIsDown(version);
+      }
+    }
+    check(
+        script, members, allowQuorumLoss, joinRules(new EtcdArgs(plan.etcdArgs()), addsWhileDown));
+    return kind.plan(plan, script, binaries);
+  }
+
+  /** A dry run that cannot tell the version must not refuse what the real run would accept. */
+  private static boolean mayAddWhileVoterIsDown(Optional<String> version) {
+    return version.map(Release::of).map(Release::addsWhileVoterIsDown).orElse(true);
+  }
+
+  /** A flag without a value is true, and the false values are those of Go's {@code ParseBool}. */
+  private static void requireSyncs(Plan plan) {
+    Optional<String> noSyncs =
+        new EtcdArgs(plan.etcdArgs())
+            .last("unsafe-no-fsync")
+            .or(() -> Optional.ofNullable(plan.etcdEnv().get("ETCD_UNSAFE_NO_FSYNC")));
+    if (noSyncs.filter(value -> !value.matches("(?i)0|f|false")).isPresent()) {
+      throw new RunRefusedException(
+          "a stall holds disk syncs, but members with --unsafe-no-fsync do not sync their writes; remove that setting from etcd.args, etcd.flags or etcd.env, or use pause instead of stall");
+    }
+  }
+
+  private boolean authenticates(Plan plan) {
+    return plan.security().auth()
+        || (site instanceof Site.Local local && local.security().auth())
+        || (site instanceof Site.Hosts hosts && hosts.security().auth());
+  }
+
+  private static void check(
+      Script script, int members, boolean allowQuorumLoss, Script.JoinRules rules) {
+    try {
+      script.check(members, allowQuorumLoss, rules);
+    } catch (IllegalArgumentException e) {
+      throw RunRefusedException.because(e);
+    }
+  }
+
+  static Script.JoinRules joinRules(EtcdArgs args, boolean addsWhileVoterIsDown) {
+    int maxLearners =
+        args.last("max-learners")
+            .or(() -> args.last("experimental-max-learners"))
+            .filter(text -> text.matches("\\d{1,9}"))
+            .map(Integer::parseInt)
+            .orElse(1);
+    boolean unchecked =
+        args.last("strict-reconfig-check").filter("false"::equalsIgnoreCase).isPresent();
+    return new Script.JoinRules(maxLearners, addsWhileVoterIsDown || unchecked);
+  }
+
+  /** Refuses an upgrade that etcd does not support, and returns a warning for a risky one. */
+  static Optional<String> checkUpgrade(DisturbEvent event, String from, String to, boolean auth) {
+    Release running = Release.of(from);
+    int steps = Release.of(to).minor() - running.minor();
+    if (steps < 0) {
+      throw new RunRefusedException(
+          "event "
+              + event.text()
+              + ": members cannot be downgraded from etcd "
+              + from
+              + " to "
+              + to
+              + " by a restart; start with the older version, using --etcd-version");
+    }
+    if (steps > 1) {
+      throw new RunRefusedException(
+          "event "
+              + event.text()
+              + ": etcd upgrades one minor version at a time; upgrade from "
+              + from
+              + " to 3."
+              + (running.minor() + 1)
+              + " first");
+    }
+    if (steps == 1 && running.minor() == 4 && auth) {
+      throw new RunRefusedException(
+          "event "
+              + event.text()
+              + ": etcd does not support a rolling upgrade from 3.4 with authentication, because 3.5 changed its WAL entries; remove --auth or etcd.auth, or start with 3.5");
+    }
+    return OLDEST_UPGRADABLE.stream()
+        .filter(oldest -> steps == 1 && oldest.minor() == running.minor())
+        .filter(oldest -> running.patch() < oldest.patch())
+        .findFirst()
+        .map(
+            oldest ->
+                "etcd's upgrade guide requires 3."
+                    + oldest.minor()
+                    + "."
+                    + oldest.patch()
+                    + " or later before an upgrade to 3."
+                    + (oldest.minor() + 1)
+                    + ", and the members run "
+                    + from);
+  }
+
+  private void requireArguments(DisturbEvent event, EtcdBinary target, List<String> args)
+      throws InterruptedException {
+    Optional<String> rejection =
+        EtcdBinaries.of(environment, EtcdBinaries.defaultCacheDir(environment), progress)
+            .rejection(target, args);
+    if (rejection.isPresent()) {
+      throw new RunRefusedException(
+          "event "
+              + event.text()
+              + ": etcd "
+              + target.version()
+              + " does not accept etcd.args ("
+              + rejection.get()
+              + "); use flags that both versions have");
+    }
+  }
+
+  private static void requireCutOff() {
+    try {
+      LocalClusters.requireCutOff();
+    } catch (ClusterException e) {
+      throw RunRefusedException.because(e);
+    }
+  }
+}

@@ -1,0 +1,199 @@
+package org.etcdbench.runner;
+
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.etcdbench.cluster.ClusterException;
+import org.etcdbench.cluster.ClusterProvider;
+import org.etcdbench.cluster.GrowthAdvice;
+import org.etcdbench.cluster.ListedMember;
+import org.etcdbench.cluster.MemberFacts;
+import org.etcdbench.cluster.binary.VersionPrefix;
+import org.etcdbench.cluster.existing.ExistingClusters;
+import org.etcdbench.cluster.existing.ExistingSettings;
+import org.etcdbench.cluster.existing.LeftoverCheck;
+import org.etcdbench.cluster.existing.RunPrefix;
+import org.etcdbench.cluster.grpc.Endpoint;
+import org.etcdbench.cluster.metrics.LifetimeReader;
+import org.etcdbench.cluster.metrics.MemberPages;
+import org.etcdbench.cluster.metrics.MetricsTarget;
+import org.etcdbench.cluster.operate.MemberUrls;
+import org.etcdbench.cluster.operate.Operator;
+import org.etcdbench.core.access.Access;
+import org.etcdbench.core.plan.ObserveSettings;
+import org.etcdbench.core.plan.Plan;
+import org.etcdbench.core.profile.MemberNames;
+import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.run.benchmark.Growth;
+import org.etcdbench.core.time.Time;
+import org.etcdbench.core.util.Median;
+import org.etcdbench.core.util.Units;
+
+/**
+ * An existing cluster. Its size and member names override those of the profile.
+ *
+ * @param listed the member list, including members without an endpoint
+ * @param names the member names, in URL order
+ * @param statuses the member statuses, in URL order
+ */
+record ExistingMembers(
+    List<URI> urls,
+    Access access,
+    Safety safety,
+    List<ListedMember> listed,
+    List<String> names,
+    List<MemberStatus> statuses,
+    Time time) {
+  private static final String WAL_SYNC = "etcd_disk_wal_fsync_duration_seconds";
+
+  /** Reads the members' status, unless the experiment cannot run on an existing cluster. */
+  static ExistingMembers ask(
+      Site.Existing site, Experiment experiment, RunOptions options, Consumer<String> progress)
+      throws ClusterException, InterruptedException {
+    if (experiment instanceof Experiment.Disturb) {
+      throw new RunRefusedException(
+          "events cannot be applied to an existing cluster; use --observe to measure the impact on clients while you change it yourself");
+    }
+    if (experiment instanceof Experiment.Compare) {
+      throw new RunRefusedException(
+          "comparing etcd versions or settings requires managed members; remove --endpoints");
+    }
+    if (experiment instanceof Experiment.Capacity capacity) {
+      CapacityPlanner.requireLimit(capacity);
+    }
+    Site.Existing.Endpoints to = site.endpoints().apply(options.profile().access());
+    List<URI> urls = to.allMembers() ? discover(to, options.time(), progress) : to.urls();
+    try (ExistingClusters there =
+        new ExistingClusters(
+            ExistingSettings.of(urls, "names"), to.access(), MemberFacts.NONE, options.time())) {
+      // read the names first, because this call explains why an endpoint is unusable
+      List<String> names = there.names();
+      return new ExistingMembers(
+          urls,
+          to.access(),
+          site.safety(),
+          there.listed(),
+          names,
+          there.statuses(),
+          options.time());
+    }
+  }
+
+  private static List<URI> discover(
+      Site.Existing.Endpoints to, Time time, Consumer<String> progress)
+      throws ClusterException, InterruptedException {
+    try (Operator operator = Operator.open(to.urls(), to.access(), time)) {
+      MemberUrls all = operator.memberUrls();
+      if (all.urls().isEmpty()) {
+        throw new ClusterException(String.join("; ", all.leftOut()));
+      }
+      all.leftOut().forEach(progress);
+      return all.urls();
+    }
+  }
+
+  /** Returns the member count, including members without an endpoint. */
+  int size() {
+    return listed.size();
+  }
+
+  MemberNames memberNames() {
+    return new MemberNames(names, (int) listed.stream().filter(ListedMember::learner).count());
+  }
+
+  /**
+   * Matches the plan's metrics URLs to the members. They also supply the quota, so this applies
+   * even if the plan collects no metrics.
+   *
+   * @throws RunRefusedException if a URL does not belong to a member that has an endpoint
+   */
+  MemberPages pages(Plan plan) throws InterruptedException {
+    Map<String, URI> defaults = new LinkedHashMap<>();
+    for (int i = 0; i < urls.size(); i++) {
+      defaults.put(names.get(i), urls.get(i).resolve("/metrics"));
+    }
+    Map<String, String> ids = new HashMap<>();
+    listed.forEach(member -> ids.put(member.name(), member.id()));
+    try {
+      List<MetricsTarget> assumed =
+          new ObserveSettings(true, plan.observe().metricsUrls()).targets(defaults);
+      return MemberPages.match(assumed, defaults, ids, access, time);
+    } catch (ClusterException e) {
+      throw RunRefusedException.because(e);
+    }
+  }
+
+  Endpoint endpoint(int member) {
+    return new Endpoint(names.get(member), urls.get(member));
+  }
+
+  /** The members that report no quota, in their status or their metrics, if none was stated. */
+  List<String> withUnknownQuota(MemberPages pages) throws InterruptedException {
+    MemberFacts facts = pages.facts(safety.quotaBytes(), access, time);
+    List<String> unknown = new ArrayList<>();
+    for (int i = 0; i < urls.size(); i++) {
+      if (statuses.get(i).quota().isEmpty()
+          && facts.of(endpoint(i)).filter(known -> known.quotaBytes().isPresent()).isEmpty()) {
+        unknown.add(names.get(i));
+      }
+    }
+    return unknown;
+  }
+
+  /** The mean time of a WAL sync on the median member so far; zero if none reports it. */
+  Duration typicalSync(MemberPages pages) throws InterruptedException {
+    List<Double> seconds = new ArrayList<>();
+    for (int i = 0; i < urls.size(); i++) {
+      try {
+        new LifetimeReader(access, time)
+            .read(pages.of(endpoint(i)))
+            .histogram(WAL_SYNC)
+            .ifPresent(syncs -> syncs.mean().ifPresent(seconds::add));
+      } catch (IOException e) {
+        // the run reports missing metrics
+      }
+    }
+    return seconds.isEmpty()
+        ? Duration.ZERO
+        : Duration.ofNanos(Math.round(Median.upper(seconds) * Units.NS_PER_S));
+  }
+
+  ClusterProvider provider(Job job, String resultId, GrowthAdvice advice, RunnerListener listener)
+      throws InterruptedException {
+    MemberFacts facts = pages(job.plan()).facts(safety.quotaBytes(), access, time);
+    // the process ID and clock distinguish runs that start in the same second
+    long mark = ProcessHandle.current().pid() * 31 ^ time.nanoTime();
+    Optional<String> readOnlyKey = ExistingRanges.readOnlyKey(job.plan());
+    ExistingSettings settings =
+        new ExistingSettings(
+            urls,
+            RunPrefix.runId(resultId, Long.hashCode(mark), safety.keepKeys()),
+            safety.keepKeys(),
+            safety.allowed(),
+            safety.hashUpToBytes(),
+            Growth.of(job.writes()).bytes(),
+            RunRefusedException.checked(() -> VersionPrefix.parse(job.plan().etcdVersion())),
+            readOnlyKey.orElse(null));
+    if (!safety.keepKeys() && readOnlyKey.isEmpty()) {
+      listener.keysMayRemain(
+          "keys may be left under "
+              + settings.prefix()
+              + "; to delete them, add your authentication options to this command: "
+              + new RunPrefix(settings.prefix()).deletion(urls));
+    }
+    return new ExistingClusters(
+        settings,
+        access,
+        facts,
+        time,
+        new LeftoverCheck(safety.removeLeftovers(), listener::progress),
+        advice);
+  }
+}

@@ -1,0 +1,55 @@
+package org.etcdbench.runner;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.etcdbench.core.plan.Action;
+import org.etcdbench.core.plan.DisturbEvent;
+import org.etcdbench.core.plan.Plan;
+import org.etcdbench.core.scenario.DriverKind;
+
+/** Says what the jobs of a dry run would fetch from the internet. */
+final class Fetches {
+  private Fetches() {}
+
+  /** One sentence for each binary or image. */
+  static List<String> of(List<Job> jobs, Map<String, String> environment)
+      throws InterruptedException {
+    List<String> sentences = new ArrayList<>();
+    for (Job job : jobs) {
+      if (!job.plan().drivers().contains(DriverKind.LOOPBACK)) {
+        sentences.addAll(of(job.plan(), job.site(), environment));
+      }
+    }
+    return sentences.stream().distinct().toList();
+  }
+
+  private static List<String> of(Plan plan, Site site, Map<String, String> environment)
+      throws InterruptedException {
+    if (site instanceof Site.Containers containers) {
+      return List.of(
+          "A real run would pull the image "
+              + containers.factory().image(plan)
+              + ", unless the container engine has it.");
+    }
+    List<String> sentences = new ArrayList<>();
+    Optional<LocalEtcd> etcd = LocalEtcd.of(site).filter(one -> !one.chosenByPath(environment));
+    if (etcd.isPresent()) {
+      etcd.get()
+          .plan(plan.etcdVersion(), plan.compacts(), environment)
+          .download()
+          .ifPresent(sentences::add);
+      if (site instanceof Site.Hosts) {
+        sentences.add(
+            "A real run would download another build for hosts that cannot run this machine's etcd.");
+      }
+    }
+    for (DisturbEvent event : HostPlanner.events(plan).toList()) {
+      if (event.action() == Action.UPGRADE) {
+        LocalEtcd.planUpgrade(event.version(), environment).download().ifPresent(sentences::add);
+      }
+    }
+    return sentences;
+  }
+}

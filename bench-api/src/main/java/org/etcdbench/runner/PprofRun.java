@@ -1,0 +1,92 @@
+package org.etcdbench.runner;
+
+import com.google.common.collect.Comparators;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.etcdbench.cluster.ClusterException;
+import org.etcdbench.core.plan.FreshMembers;
+import org.etcdbench.core.plan.Plan;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.run.Session;
+import org.etcdbench.core.run.benchmark.Benchmark;
+import org.etcdbench.core.run.scenario.Sessions;
+import org.etcdbench.core.scenario.IterationLength;
+import org.etcdbench.core.scenario.Iterations;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.util.PprofKind;
+
+/**
+ * A short extra run that collects CPU and heap profiles, and whose measurements are discarded. It
+ * has its own members, because {@code --enable-pprof} also turns on Go's mutex profiling.
+ *
+ * @param directory the result directory
+ */
+record PprofRun(Plan plan, Session session, Path directory) {
+
+  private static final Duration MAX_WARMUP = Duration.ofSeconds(1);
+  private static final Duration MIN_TIME_PER_TEST = Duration.ofSeconds(2);
+
+  /** Go takes 100 samples per CPU second, so this gives about 1,000 for each busy CPU. */
+  private static final Duration TOTAL_TIME = Duration.ofSeconds(10);
+
+  static Plan planFor(Plan measured) {
+    Duration perTest =
+        Comparators.max(MIN_TIME_PER_TEST, TOTAL_TIME.dividedBy(measured.scenarios().size()));
+    return new Plan(
+        measured.source(),
+        measured.scenarios().stream().map(test -> shortened(test, perTest)).toList(),
+        1,
+        measured.etcdVersion(),
+        Stream.concat(measured.etcdArgs().stream(), Stream.of("--enable-pprof")).toList(),
+        measured.maxErrorPct(),
+        Duration.ZERO,
+        measured.iterationLimit(),
+        measured.security(),
+        measured.observe(),
+        measured.stopRules(),
+        measured.machine(),
+        FreshMembers.TEST,
+        false,
+        false,
+        measured.etcdEnv(),
+        null,
+        null);
+  }
+
+  private static Scenario shortened(Scenario test, Duration limit) {
+    boolean needsFullLength = !test.phases().isEmpty() || test.operation().waitsForLeases();
+    return test.with(
+        test.load(),
+        oneIteration(test.warmup(), MAX_WARMUP),
+        oneIteration(test.measurement(), needsFullLength ? Plan.LONGEST_RUN : limit));
+  }
+
+  /** A request count is kept, so that the heaps of two builds are compared after equal work. */
+  private static Iterations oneIteration(Iterations all, Duration limit) {
+    IterationLength length = all.length();
+    if (length instanceof IterationLength.Time time) {
+      length = new IterationLength.Time(Comparators.min(time.duration(), limit));
+    } else if (length instanceof IterationLength.Steady) {
+      length = new IterationLength.Time(limit);
+    }
+    return new Iterations(Math.min(1, all.count()), length);
+  }
+
+  /** Profiles one test on new members, because a heap profile covers the life of a process. */
+  void collect(int index) throws ClusterException, IOException, InterruptedException {
+    Scenario test = plan.scenarios().get(index);
+    PprofCollector collector = new PprofCollector(session.time());
+    Session observed = Sessions.reportingTo(session, collector);
+    Benchmark.End end = new Benchmark(plan.with(List.of(test)), observed, null).run();
+    if (end.result().status() == BenchResult.Status.INTERRUPTED || Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    if (end.failed().isPresent()) {
+      throw new ClusterException(end.failed().get());
+    }
+    collector.save(directory.resolve(PprofKind.DIRECTORY).resolve(test.id()));
+  }
+}

@@ -1,0 +1,90 @@
+package org.etcdbench.runner;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.result.store.Summaries;
+import org.etcdbench.report.format.ReportFormat;
+import org.etcdbench.report.format.ReportFormats;
+import org.etcdbench.report.util.Printable;
+
+/** Writes and reads the files of a result directory. */
+public final class ResultFiles {
+  private static final List<String> NAMES = List.of("jmh", "csv", "md", "html");
+
+  /** The name of the HTML report. */
+  public static final String PAGE = ReportFormats.byName("html").fileName();
+
+  private ResultFiles() {}
+
+  /**
+   * Writes the reports, and then {@code run.json}, from which they can be made again.
+   *
+   * @return errors for the user if a report could not be written
+   * @throws IOException if {@code run.json} could not be written
+   */
+  public static List<String> write(BenchResult result, ResultStore store, Consumer<String> warnings)
+      throws IOException {
+    List<String> errors = List.of();
+    try {
+      writeReports(result, store);
+    } catch (IOException e) {
+      errors =
+          List.of(
+              String.valueOf(e.getMessage()),
+              "The result itself was saved; use etcd-bench report to regenerate the reports.");
+    } finally {
+      store.finish(result);
+    }
+    if (result.status() == BenchResult.Status.COMPLETE && !result.imported()) {
+      try {
+        new Summaries().load(store.directory());
+      } catch (IOException e) {
+        warnings.accept("cannot save the summary used by trend: " + e.getMessage());
+      }
+    }
+    return errors;
+  }
+
+  /** The message for a result that could not be saved. */
+  public static String notSaved(IOException cause) {
+    return "cannot save the result: " + cause.getMessage();
+  }
+
+  /**
+   * Reads a result.
+   *
+   * @throws RunRefusedException if it cannot be read
+   */
+  public static BenchResult load(Path path) {
+    try {
+      BenchResult result = ResultStore.load(path);
+      // profiles and imports refuse duplicate rows, but a file may have been edited
+      if (result.scenarios().stream().map(ScenarioResult::keys).distinct().count()
+          < result.scenarios().size()) {
+        throw new RunRefusedException(
+            path + ": two rows have the same keys; each row must be unique");
+      }
+      return result;
+    } catch (IOException e) {
+      throw RunRefusedException.because(e);
+    }
+  }
+
+  private static void writeReports(BenchResult result, ResultStore store) throws IOException {
+    StoredSeries series = StoredSeries.open(store.directory());
+    List<ReportFormat> formats = NAMES.stream().map(ReportFormats::byName).toList();
+    Set<String> beside = store.ownFiles();
+    formats.forEach(format -> beside.add(format.fileName()));
+    for (ReportFormat format : formats) {
+      StringBuilder text = new StringBuilder();
+      series.write(format, result, beside, text);
+      store.writeFile(format.fileName(), Printable.of(text));
+    }
+  }
+}

@@ -1,0 +1,126 @@
+package org.etcdbench.cli.benchmark;
+
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+import org.etcdbench.cli.console.CommandOutput;
+import org.etcdbench.cli.console.Screen;
+import org.etcdbench.cli.console.SummaryOutput;
+import org.etcdbench.cli.console.Verbosity;
+import org.etcdbench.cli.run.CommandListener;
+import org.etcdbench.cli.run.RunCommand;
+import org.etcdbench.cli.run.RunProgress;
+import org.etcdbench.cli.run.RunSession;
+import org.etcdbench.cluster.ClusterException;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.run.RunListener;
+import org.etcdbench.imports.benchmark.Flag;
+import org.etcdbench.imports.benchmark.Subcommand;
+import org.etcdbench.imports.benchmark.TestTable;
+import org.etcdbench.report.format.ReportFormats;
+import org.etcdbench.report.summary.Summary;
+import org.etcdbench.runner.RunOutcome;
+import org.etcdbench.runner.Runner;
+
+/** Runs the plan of the {@code benchmark} command, and prints its result. */
+final class BenchmarkRun {
+  private final Subcommand subcommand;
+  private final Output output;
+  private final Optional<Summaries.Layout> layout;
+  private final boolean perfdash;
+
+  /** The format of stdout. */
+  enum Output {
+    ORIGINAL,
+    TABLE,
+    COMPARISON,
+    JSON
+  }
+
+  /** Reads the flags of the original's output, if that is printed. */
+  BenchmarkRun(Arguments arguments, Output output) {
+    this.subcommand = arguments.subcommand();
+    this.output = output;
+    this.layout =
+        output == Output.ORIGINAL ? Optional.of(Summaries.Layout.of(arguments)) : Optional.empty();
+    this.perfdash = layout.isPresent() && arguments.isSet(Flag.REPORT_PERFDASH);
+  }
+
+  /**
+   * Returns the exit code.
+   *
+   * @param keep whether the keys stay in an existing cluster
+   */
+  int execute(RunSession session, Runner runner, boolean keep)
+      throws ClusterException, InterruptedException {
+    // the question refers to the announcement, which is on stderr
+    if (Prompts.visible(session.surroundings().environment())) {
+      session.confirm(runner);
+    } else {
+      session.obtainConsent(runner);
+    }
+    RunOutcome outcome = measure(session, runner);
+    if (outcome.measured()) {
+      print(session, outcome, keep);
+    }
+    return session.end(outcome, RunCommand.code(outcome.result()));
+  }
+
+  private RunOutcome measure(RunSession session, Runner runner)
+      throws ClusterException, InterruptedException {
+    RunProgress progress = session.progress(runner);
+    progress.countRequests();
+    if (Verbosity.verbose(session.command())) {
+      progress.printSteps();
+    }
+    layout.ifPresent(any -> progress.omitFigures());
+    return session.run(runner, CommandListener.of(session, progress, printer(session))).get(0);
+  }
+
+  private RunListener printer(RunSession session) {
+    if (layout.isEmpty()) {
+      return new RunListener() {};
+    }
+    PrintWriter out = session.command().commandLine().getOut();
+    return new Summaries(
+        layout.get(),
+        text -> {
+          out.print(text);
+          out.flush();
+        },
+        warning -> session.say("WARNING: " + warning));
+  }
+
+  private void print(RunSession session, RunOutcome outcome, boolean keep) {
+    BenchResult result = outcome.result();
+    Screen screen = session.surroundings().screen();
+    PrintWriter out = session.command().commandLine().getOut();
+    PrintWriter err = Verbosity.always(session.err());
+    Conclusion conclusion = new Conclusion(result, keep, screen.program());
+    if (output == Output.COMPARISON) {
+      Summary summary = Summary.of(result);
+      SummaryOutput printer = new SummaryOutput(screen, out);
+      printer.print(summary, List.of(result), outcome.directory().stream().toList());
+      outcome.directory().ifPresent(saved -> printer.printPlaces(summary, saved));
+      out.flush();
+      conclusion.facts().forEach(text -> err.println("# " + text));
+      conclusion.warnings(summary).forEach(text -> err.println("# " + text));
+      return;
+    }
+    if (output == Output.JSON) {
+      CommandOutput.print(session.command(), to -> ReportFormats.byName("json").write(result, to));
+    } else if (output == Output.TABLE) {
+      out.print(TestTable.of(result));
+    }
+    out.flush();
+    conclusion.lines().forEach(text -> err.println("# " + text));
+    outcome.directory().ifPresent(saved -> err.println("# Result: " + saved));
+    if (perfdash && !result.valid()) {
+      err.println("# WARNING: No perfdash file was written, because the result is not valid");
+    } else if (perfdash) {
+      new PerfdashFiles(subcommand, session.surroundings().environment())
+          .write(result)
+          .forEach(file -> err.println("# Perfdash: " + file));
+    }
+  }
+}

@@ -1,0 +1,90 @@
+package org.etcdbench.cli.cluster;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.options.AccessOptions;
+import org.etcdbench.cli.options.ClientUrls;
+import org.etcdbench.cli.options.EtcdctlVariables;
+import org.etcdbench.cluster.ClusterException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Options that, together with {@code --endpoints}, select members and credentials. */
+public final class TargetOptions {
+  @Mixin private AccessOptions access = new AccessOptions();
+
+  @Option(
+      names = "--cluster-members",
+      description = "Use all members in the cluster's member list, not only those in --endpoints.")
+  private boolean clusterMembers;
+
+  @Option(
+      names = "--name",
+      paramLabel = "NAME",
+      description = "Use the cluster started by 'cluster up --name NAME'.")
+  private @Nullable String name;
+
+  /**
+   * Resolves the target from the endpoints, then {@code cluster up}, then {@code
+   * ETCDCTL_ENDPOINTS}.
+   *
+   * @param readOnly false if the command changes or loads the cluster; the variable is then ignored
+   * @param progress receives notices, such as skipped members
+   */
+  public Optional<Target> find(
+      List<String> endpoints,
+      boolean readOnly,
+      Surroundings surroundings,
+      Consumer<String> progress)
+      throws ClusterException, InterruptedException {
+    Optional<Target> found = Target.find(endpoints, name, access, surroundings);
+    List<String> ofEtcdctl = new EtcdctlVariables(surroundings.environment()).endpoints();
+    if (endpoints.isEmpty() && name == null && !ofEtcdctl.isEmpty()) {
+      if (found.isEmpty() && readOnly) {
+        found = Optional.of(ofEtcdctl(ofEtcdctl, surroundings, progress));
+      } else {
+        progress.accept(
+            "WARNING: ETCDCTL_ENDPOINTS is ignored, because "
+                + (found.isPresent()
+                    ? "'cluster up' started a cluster"
+                    : "this command changes or loads a cluster")
+                + "; to use it, add "
+                + EtcdctlVariables.AS_OPTION);
+      }
+    }
+    return found.isPresent() ? Optional.of(whole(found.get(), progress)) : found;
+  }
+
+  private Target ofEtcdctl(
+      List<String> endpoints, Surroundings surroundings, Consumer<String> progress) {
+    for (String endpoint : endpoints) {
+      ClientUrls.parse(EtcdctlVariables.ENDPOINTS, endpoint, false);
+    }
+    progress.accept("Using " + EtcdctlVariables.ENDPOINTS + "=" + String.join(",", endpoints));
+    return Target.given(endpoints, access, surroundings);
+  }
+
+  /** Targets the fallback address, and announces that choice. */
+  Target at(String address, Surroundings surroundings, Consumer<String> progress)
+      throws ClusterException, InterruptedException {
+    URI url = access.urls(List.of(address), surroundings).get(0);
+    progress.accept("no cluster was started with 'cluster up'; using " + url);
+    return whole(Target.given(List.of(address), access, surroundings), progress);
+  }
+
+  private Target whole(Target named, Consumer<String> progress)
+      throws ClusterException, InterruptedException {
+    Target target = clusterMembers ? named.ofAllMembers() : named;
+    target.leftOut().forEach(progress);
+    return target;
+  }
+
+  /** Returns the name of a given option that requires a cluster, if any. */
+  public Optional<String> given() {
+    return clusterMembers ? Optional.of("--cluster-members") : access.given();
+  }
+}

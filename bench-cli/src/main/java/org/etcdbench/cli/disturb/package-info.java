@@ -1,0 +1,5 @@
+/** The command {@code disturb}. */
+@NullMarked
+package org.etcdbench.cli.disturb;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,269 @@
+package org.etcdbench.cli.imports;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.FailedException;
+import org.etcdbench.cli.console.Invocations;
+import org.etcdbench.cli.console.SummaryOutput;
+import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.help.Usage;
+import org.etcdbench.cli.options.Detail;
+import org.etcdbench.cli.options.JsonOption;
+import org.etcdbench.cli.options.Options;
+import org.etcdbench.cli.options.ResultFolder;
+import org.etcdbench.cli.results.SizeAdvice;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Invocation.Argument;
+import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.text.NoTextException;
+import org.etcdbench.core.text.TextFile;
+import org.etcdbench.core.util.ShellWords;
+import org.etcdbench.imports.GivenKeys;
+import org.etcdbench.imports.ImportException;
+import org.etcdbench.imports.ImportFormat;
+import org.etcdbench.imports.ImportedFile;
+import org.etcdbench.imports.ImportedResult;
+import org.etcdbench.imports.Importer;
+import org.etcdbench.imports.UnknownWord;
+import org.etcdbench.report.format.KeptResultJson;
+import org.etcdbench.report.format.ReportFormats;
+import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.util.ImportedVariant;
+import org.etcdbench.report.view.detail.OmissionView;
+import org.etcdbench.runner.ResultFiles;
+import org.etcdbench.runner.ToolBuild;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Converts another tool's output into a result. */
+@Command(
+    name = "import",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    description = "Import results from another tool or from a table.")
+@Usage(
+    examples = {
+      "etcd-bench import table.md -p key_size=8,value_size=256",
+      "etcd-bench import table.csv --as Streams=clients --as Primary=leader"
+    },
+    commonOptions = {"--from", "-p", "--as", "--name", "--out", "-o"})
+public final class ImportCommand implements Callable<Integer> {
+  /** Bounds the input, which is stored in the result. Real inputs are far smaller. */
+  private static final int MAX_BYTES = 16 << 20;
+
+  private final Surroundings surroundings;
+
+  @Spec private CommandSpec spec;
+
+  @Mixin private JsonOption json;
+  @Mixin private Detail detail;
+  @Mixin private ResultFolder folder;
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "FILE",
+      description =
+          "Files to import: the output of etcd's benchmark tool, its perfdash JSON, a dbtester summary, the output of etcdctl check perf or go-ycsb, the CSV of rw-heatmaps, or a Markdown or CSV table. All files are combined into one result.")
+  private List<Path> files = new ArrayList<>();
+
+  @Option(
+      names = "--from",
+      paramLabel = "NAME",
+      description =
+          "Input format: benchmark, perfdash, dbtester, check-perf, go-ycsb, rw-heatmaps, markdown or csv. Default: detected from the content.")
+  private @Nullable String from;
+
+  @Option(
+      names = "-p",
+      paramLabel = "NAME=VALUE",
+      split = Options.COMMA,
+      splitSynopsisLabel = ",",
+      description =
+          "Set values that the files do not contain, such as members, operation, target, consistency, conns, clients, key_size, value_size or etcd_version. May be repeated.")
+  private List<String> settings = new ArrayList<>();
+
+  @Option(
+      names = MeaningsAdvice.OPTION,
+      paramLabel = "WORD=MEANING",
+      description =
+          "Give a table's heading or cell its meaning. Roles of a heading: a name that -p takes, requests, errors, run, runs, qps, or a latency such as latency_mean_ms, latency_p99_us or latency_max_s. A figure may start with read_ or write_, or with a variant and a colon, as in old:qps. Values of a cell: an operation, leader, followers, all, linearizable, serializable, a number or unknown. The meaning ignore skips the column, or the cell's rows. May be repeated.")
+  private List<String> meanings = new ArrayList<>();
+
+  @Option(
+      names = "--name",
+      paramLabel = "NAME",
+      description = "Name of the result. Default: the name of the first file.")
+  private @Nullable String name;
+
+  public ImportCommand(Surroundings surroundings) {
+    this.surroundings = surroundings;
+  }
+
+  @Override
+  public Integer call() {
+    GivenKeys given = Options.read("-p", () -> GivenKeys.parse(settings));
+    Importer plain = new Importer(given, format());
+    List<ImportedFile> imported =
+        read(Options.read(MeaningsAdvice.OPTION, () -> plain.withMeanings(meanings)));
+    printReading(imported);
+    surroundings.leftovers().mayBe("an incomplete result may be left in " + folder.path());
+    try (ResultStore store = ResultStore.create(folder.path(), surroundings.time().now(), name())) {
+      return keep(
+          ImportedResult.of(
+                  store.id(),
+                  surroundings.time().now(),
+                  ToolBuild.versionWithCommit(),
+                  imported,
+                  settings,
+                  given)
+              .withInvocation(Invocations.of(spec)),
+          store);
+    } catch (IOException e) {
+      throw new FailedException(ResultFiles.notSaved(e), e);
+    }
+  }
+
+  private @Nullable ImportFormat format() {
+    String label = from;
+    return label == null ? null : Options.read("--from", () -> ImportFormat.parse(label));
+  }
+
+  private List<ImportedFile> read(Importer importer) {
+    List<ImportedFile> imported = List.of();
+    try {
+      imported =
+          importer.read(
+              files.stream().map(file -> Map.entry(file.toString(), text(file))).toList());
+      ImportedResult.requireDistinctRows(imported);
+      return imported;
+    } catch (ImportException e) {
+      List<String> lines = new ArrayList<>(List.of(String.valueOf(e.getMessage())));
+      lines.addAll(advice(Stream.concat(e.unknownWords().stream(), unknownWords(imported))));
+      throw new UsageException(String.join(System.lineSeparator(), lines));
+    }
+  }
+
+  private void printReading(List<ImportedFile> imported) {
+    PrintWriter err = spec.commandLine().getErr();
+    ReadingLines.of(
+            imported.stream().flatMap(file -> file.readings().stream()).toList(), detail.full())
+        .forEach(err::println);
+    imported.stream()
+        .flatMap(file -> file.warnings().stream())
+        .forEach(warning -> err.println("# WARNING: " + warning));
+    advice(unknownWords(imported)).forEach(line -> err.println("# " + line));
+  }
+
+  private static Stream<UnknownWord> unknownWords(List<ImportedFile> imported) {
+    return imported.stream().flatMap(file -> file.unknownWords().stream());
+  }
+
+  private List<String> advice(Stream<UnknownWord> words) {
+    // a recorded command omits the options that only select the output
+    List<Argument> typed = new ArrayList<>(Invocations.of(spec).arguments());
+    if (json.asked()) {
+      typed.add(new Argument("--json", null));
+    } else if (detail.full()) {
+      typed.add(new Argument("--full", null));
+    }
+    return MeaningsAdvice.lines(words.toList(), typed, surroundings.screen().program());
+  }
+
+  private static String text(Path file) {
+    try {
+      return TextFile.read(file, MAX_BYTES);
+    } catch (NoTextException e) {
+      throw new UsageException(file + ": " + e.getMessage());
+    } catch (NoSuchFileException e) {
+      throw new UsageException(file + ": No such file or directory" + hint(file));
+    } catch (IOException e) {
+      throw new UsageException(file + ": cannot be read: " + e.getMessage());
+    }
+  }
+
+  /** Returns a hint if a stray space made a {@code -p} setting look like a file name. */
+  private static String hint(Path file) {
+    return file.toString().matches("\\w+=.*")
+        ? "; if this is a setting, remove the space before it or repeat -p"
+        : "";
+  }
+
+  private String name() {
+    if (name != null && name.isBlank()) {
+      throw new UsageException("--name: must not be empty");
+    }
+    String first = String.valueOf(files.get(0).getFileName());
+    int dot = first.lastIndexOf('.');
+    return name != null ? name : dot > 0 ? first.substring(0, dot) : first;
+  }
+
+  /** The ratios of a heat map differ in throughput by design, so comparing them says nothing. */
+  private static boolean hasVariantsToCompare(BenchResult result) {
+    return OmissionView.compares(ScenarioKey.VARIANT, result)
+        && !result.scenarios().stream().map(ImportedVariant::of).allMatch(ImportedVariant::isRatio);
+  }
+
+  private void printVariantsCommand(Path directory) {
+    PrintWriter out = spec.commandLine().getOut();
+    out.println(
+        "Compare: "
+            + ShellWords.quoted(surroundings.screen().program())
+            + " compare --by variant "
+            + ShellWords.quoted(directory.toString()));
+    out.flush();
+  }
+
+  private int keep(BenchResult result, ResultStore store) throws IOException {
+    Summary summary = Summary.of(result);
+    SummaryOutput output = new SummaryOutput(surroundings.screen(), spec.commandLine().getOut());
+    if (json.asked()) {
+      KeptResultJson.write(result, store.directory().toString(), spec.commandLine().getOut());
+    } else if (detail.full()) {
+      ReportFormats.byName("text").write(result, spec.commandLine().getOut());
+    } else {
+      output.print(summary);
+    }
+    PrintWriter err = spec.commandLine().getErr();
+    List<String> errors =
+        ResultFiles.write(result, store, line -> err.println("# WARNING: " + line));
+    errors.forEach(err::println);
+    if (!detail.full() && !json.asked()) {
+      output.printPlaces(summary, store.directory());
+      if (hasVariantsToCompare(result)) {
+        printVariantsCommand(store.directory());
+      }
+      PrintWriter out = spec.commandLine().getOut();
+      SizeAdvice.lines(result, summary, store.directory(), surroundings.screen().program())
+          .forEach(out::println);
+      out.flush();
+    }
+    err.println("# Result: " + store.directory());
+    long usable = ImportedResult.usable(result);
+    int all = result.scenarios().size();
+    if (usable < all) {
+      err.println(
+          "# "
+              + (all - usable)
+              + " of "
+              + all
+              + " imported tests are invalid; use --full for details");
+    }
+    return errors.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+  }
+}

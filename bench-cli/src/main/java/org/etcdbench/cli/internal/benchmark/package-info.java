@@ -1,8 +1,0 @@
-/**
- * Translates the command lines of etcd's {@code benchmark} tool into profiles, and prints their
- * results.
- */
-@NullMarked
-package org.etcdbench.cli.internal.benchmark;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Builds the help of a command, and writes it for the terminal. */
-@NullMarked
-package org.etcdbench.cli.internal.help;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,96 @@
+package org.etcdbench.cluster.metrics;
+
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
+import org.etcdbench.cluster.MemberFacts;
+import org.etcdbench.cluster.MemberLink;
+import org.etcdbench.cluster.grpc.Endpoint;
+import org.etcdbench.core.access.Access;
+import org.etcdbench.core.time.Time;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads a member's quota and active peers from its metrics, by default at its client URL. Returns
+ * no facts if the metrics are unavailable. Thread-safe.
+ */
+public final class FactsFromMetrics implements MemberFacts {
+  private static final Logger log = LoggerFactory.getLogger(FactsFromMetrics.class);
+
+  private static final String QUOTA = "etcd_server_quota_backend_bytes";
+  private static final String ACTIVE_PEERS = "etcd_network_active_peers";
+  private static final String REMOTE = "Remote";
+  private static final Set<String> WANTED = Set.of(QUOTA, ACTIVE_PEERS);
+
+  private final PageClient client;
+  private final Function<Endpoint, MetricsTarget> targets;
+
+  /** Reads metrics from the members' client URLs. */
+  public FactsFromMetrics(Access access, Time time) {
+    this(access, time, member -> Optional.empty());
+  }
+
+  /**
+   * Reads metrics from custom URLs.
+   *
+   * @param elsewhere returns a member's metrics URL, or empty to use its client URL
+   */
+  public FactsFromMetrics(Access access, Time time, Function<Endpoint, Optional<URI>> elsewhere) {
+    this(
+        member ->
+            new MetricsTarget(
+                member.member(),
+                elsewhere.apply(member).orElseGet(() -> member.uri().resolve("/metrics")),
+                null),
+        access,
+        time);
+  }
+
+  private FactsFromMetrics(Function<Endpoint, MetricsTarget> targets, Access access, Time time) {
+    this.targets = targets;
+    this.client = new PageClient(time, MemberLink.ASKED, access.tls().sslContext());
+  }
+
+  /** Reads metrics from each member's target, and ignores a page that describes another member. */
+  public static FactsFromMetrics at(
+      Function<Endpoint, MetricsTarget> targets, Access access, Time time) {
+    return new FactsFromMetrics(targets, access, time);
+  }
+
+  @Override
+  public Optional<Facts> of(Endpoint member) throws InterruptedException {
+    MetricsTarget target = targets.apply(member);
+    try {
+      String page = client.fetch(target.url()).get().text();
+      return Optional.of(facts(ServerIds.require(page, target.memberId())));
+    } catch (ExecutionException | IOException | PageFormatException e) {
+      log.debug("no metrics at {}", target.url(), e);
+      return Optional.empty();
+    }
+  }
+
+  static Facts facts(String page) throws PageFormatException {
+    Map<String, Boolean> peers = new HashMap<>();
+    List<Long> quotas = new ArrayList<>();
+    TextFormat.read(
+        page,
+        (name, zero) -> WANTED.contains(name),
+        sample -> {
+          if (sample.name().equals(QUOTA)) {
+            quotas.add(Math.round(sample.value()));
+          } else {
+            peers.put(sample.labels().getOrDefault(REMOTE, ""), sample.value() > 0);
+          }
+        });
+    // A quota of 0 means that it is disabled.
+    return new Facts(quotas.stream().mapToLong(Long::longValue).filter(q -> q > 0).max(), peers);
+  }
+}

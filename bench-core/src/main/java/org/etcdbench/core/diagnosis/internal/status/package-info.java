@@ -1,8 +1,0 @@
-/**
- * Internal. Decides which member each output of etcdctl describes and which output is the latest,
- * and judges the resulting state.
- */
-@NullMarked
-package org.etcdbench.core.diagnosis.internal.status;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package org.etcdbench.core.fault.internal;
-
-/** A successful change of membership. */
-public enum MembershipChange {
-  ADDED,
-  PROMOTED,
-  REMOVED
-}

@@ -1,9 +1,0 @@
-package org.etcdbench.core.internal;
-
-/** Names by which threads are recognized. */
-public final class ThreadNames {
-  /** A thread that runs a library user's blocking code. */
-  public static final String BLOCKING_CLIENT = "blocking-client";
-
-  private ThreadNames() {}
-}

@@ -1,6 +1,0 @@
-package org.etcdbench.core.result.internal;
-
-import java.time.Instant;
-
-/** When a compaction began. Metrics show only that it did between two scrapes. */
-public record CompactionStart(Instant earliest, Instant latest) {}

@@ -1,5 +1,0 @@
-/** Connects a load to its target members and runs it under the guards. */
-@NullMarked
-package org.etcdbench.core.run.internal.load;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-package org.etcdbench.core.run.internal.prefill;
-
-/** Receives the progress of a prefill. */
-@FunctionalInterface
-public interface PrefillListener {
-  void prefilling(long doneBytes, long totalBytes);
-}

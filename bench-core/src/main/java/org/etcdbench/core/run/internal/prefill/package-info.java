@@ -1,5 +1,0 @@
-/** Writes the data that a cluster must hold before it is measured. */
-@NullMarked
-package org.etcdbench.core.run.internal.prefill;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Runs one scenario on a cluster, from warm-up to result rows. */
-@NullMarked
-package org.etcdbench.core.run.internal.scenario;
-
-import org.jspecify.annotations.NullMarked;

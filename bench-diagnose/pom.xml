@@ -1,0 +1,59 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>org.etcdbench</groupId>
+    <artifactId>etcd-bench</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+  <artifactId>bench-diagnose</artifactId>
+  <name>bench-diagnose</name>
+  <description>Finds the problems of a cluster in its logs, status, metrics and snapshots</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.etcdbench</groupId>
+      <artifactId>bench-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.etcdbench</groupId>
+      <artifactId>bench-cluster</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.etcdbench</groupId>
+      <artifactId>bench-model</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.etcdbench</groupId>
+      <artifactId>bench-report</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-csv</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-yaml</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.etcdbench</groupId>
+      <artifactId>bench-model</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.etcdbench</groupId>
+      <artifactId>bench-cluster</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,5 @@
+/** Reads and judges etcd's database files, without keeping any value. */
+@NullMarked
+package org.etcdbench.diagnose.snapshot;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,39 @@
+package org.etcdbench.imports;
+
+import java.util.List;
+
+/** A column with a cell that does not fit its role. */
+record UnreadableColumn(TranslatedTable table, int index, Column role, RowCells cells) {
+  /**
+   * All words in the column that cannot be read, so that one command can explain them.
+   *
+   * @param heading returned in their place if the column seems to have the wrong role
+   */
+  List<UnknownWord> words(UnknownWord heading) {
+    List<String> unreadable =
+        table.written().rows().stream()
+            .filter(row -> table.includes(row) && !isReadable(table.translated(row)))
+            .map(row -> row.cells().get(index))
+            .toList();
+    List<String> words =
+        unreadable.stream()
+            .filter(cell -> cell.codePoints().anyMatch(Character::isLetter))
+            .distinct()
+            .toList();
+    boolean wrongRole =
+        role instanceof Column.Figure
+            ? !words.isEmpty() && unreadable.size() == table.table().values(index).size()
+            : words.isEmpty();
+    return wrongRole ? List.of(heading) : words.stream().map(Notes::cell).toList();
+  }
+
+  private boolean isReadable(TextTable.Row row) {
+    Place place = new Place("line " + row.line(), table.written().headings().get(index));
+    try {
+      cells.take(row.cells().get(index), role, new RowDraft(place.row()), place);
+      return true;
+    } catch (IllegalArgumentException | ArithmeticException e) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,91 @@
+package org.etcdbench.report.compare;
+
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.etcdbench.core.result.ImportedRow;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.util.StatedKeys;
+
+/**
+ * The keys of a row, for matching it with the rows of other results. An imported row leaves some
+ * keys unknown, which is not the same as having no value for them.
+ *
+ * @param values the value of each key that is known and applies to the test
+ */
+public record KnownKeys(
+    Map<ScenarioKey, String> values, Set<ScenarioKey> unknown, boolean imported) {
+  public KnownKeys {
+    values = Map.copyOf(values);
+    unknown = Set.copyOf(unknown);
+  }
+
+  /** How the values of a key in two rows relate. */
+  public enum Relation {
+    EQUAL,
+    /** Only one of the rows has a known value. */
+    UNKNOWN,
+    /** The values differ, but the rows still describe the same test. */
+    TOLERATED,
+    DIFFERENT
+  }
+
+  public static KnownKeys of(ScenarioResult row) {
+    Map<ScenarioKey, String> values = new EnumMap<>(ScenarioKey.class);
+    for (ScenarioKey key : ScenarioKey.values()) {
+      row.key(key).ifPresent(value -> values.put(key, value));
+    }
+    Set<ScenarioKey> unknown = EnumSet.noneOf(ScenarioKey.class);
+    ImportedRow imported = row.imported();
+    if (imported != null) {
+      unknown.addAll(imported.unknown());
+      if (values.remove(ScenarioKey.DRIVER, DriverKind.OTHER.label())) {
+        unknown.add(ScenarioKey.DRIVER);
+      }
+      // other tools read keys that already exist, and their results do not name them
+      if (row.scenario().operation().hasConsistency() && !values.containsKey(ScenarioKey.KEY_SET)) {
+        unknown.add(ScenarioKey.KEY_SET);
+      }
+      if (values.remove(ScenarioKey.VARIANT, StatedKeys.NO_LIMIT)) {
+        unknown.remove(ScenarioKey.LIMIT);
+      }
+    }
+    if (row.scenario().inTxn() && row.scenario().operation() == Operation.LIST) {
+      // for a list of the whole store, an import has the settings of the keys that were written
+      unknown.addAll(Set.of(ScenarioKey.KEY_SIZE, ScenarioKey.KEY_SPACE));
+      if (!values.containsKey(ScenarioKey.VALUE_SIZE)) {
+        unknown.add(ScenarioKey.VALUE_SIZE);
+      }
+    }
+    return new KnownKeys(values, unknown, imported != null);
+  }
+
+  /** Empty if the key is unknown or does not apply. */
+  public Optional<String> value(ScenarioKey key) {
+    return Optional.ofNullable(values.get(key));
+  }
+
+  public Relation relation(ScenarioKey key, KnownKeys other) {
+    if (value(key).equals(other.value(key))) {
+      return Relation.EQUAL;
+    }
+    if (unknown.contains(key) || other.unknown.contains(key)) {
+      return Relation.UNKNOWN;
+    }
+    return imported != other.imported && mayDiffer(key) ? Relation.TOLERATED : Relation.DIFFERENT;
+  }
+
+  /**
+   * etcd's {@code benchmark} writes a single key by default, and profiles write many. Either way,
+   * each put adds one revision.
+   */
+  public boolean mayDiffer(ScenarioKey key) {
+    return key == ScenarioKey.KEY_SPACE
+        && Operation.PUT.label().equals(values.get(ScenarioKey.OPERATION));
+  }
+}

@@ -1,0 +1,183 @@
+package org.etcdbench.report.gate;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.etcdbench.report.export.JUnitFormat;
+import org.etcdbench.report.export.TargetCases;
+import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.write.JUnitXml;
+
+/**
+ * Writes a gate decision as JUnit XML. The first case has an error if the results are not
+ * comparable, or the gate is undecided. Each metric then has a case, which fails on a regression
+ * and is skipped if it is inconclusive or was not checked. The targets come last.
+ */
+public final class GateJUnit {
+  private static final String DECIDED = "the result can be compared with the baseline";
+
+  /** Property names for the cells after the metric. Tools rely on these names. */
+  private static final List<String> PROPERTIES =
+      List.of("baseline", "now", "ratio", "95% CI", "pairs", "p", "verdict");
+
+  private GateJUnit() {}
+
+  /** Writes the decision on a result that started at {@code startedAt}. */
+  public static void write(GateAnswer answer, Instant startedAt, Appendable out)
+      throws IOException {
+    GateReport report = answer.report();
+    String className = className(report.profile());
+    List<JUnitXml.Case> cases = new ArrayList<>();
+    cases.add(
+        decided(
+            className,
+            answer.outcome() == GateAnswer.Outcome.UNDECIDED
+                ? new JUnitXml.Outcome.Erred(
+                    "INCONCLUSIVE",
+                    GateSentences.decision(answer),
+                    String.join("\n", GateSentences.actions(report)))
+                : new JUnitXml.Outcome.Passed()));
+    GateCells table = new GateCells(report);
+    for (GatedFigure figure : report.figures()) {
+      List<String> cells = table.row(figure);
+      String name =
+          figure.candidate().row().lasting()
+              + " "
+              + figure.candidate().difference().metric().name();
+      cases.add(
+          testCase(
+              className, name, cells, GateCells.throttled(figure), outcome(report, figure, cells)));
+    }
+    for (GatedErrors errors : report.errors()) {
+      String name = errors.row().lasting() + " errors";
+      cases.add(testCase(className, name, GateCells.errorRow(errors), false, outcome(errors)));
+      cases.addAll(notChecked(className, report, errors.row()));
+    }
+    for (String test : report.notGated()) {
+      cases.add(skipped(className, test, "not checked: missing from the baseline"));
+    }
+    cases.addAll(TargetCases.of(className, answer.targets()));
+    Map<String, String> properties = new LinkedHashMap<>();
+    properties.put("Result", report.result());
+    properties.put("Baseline", report.baseline());
+    Suspicion.of(report).ifPresent(any -> properties.put("Suspicious", "true"));
+    suite(report.profile(), startedAt, properties, cases).write(out);
+  }
+
+  /** A skipped case for each metric that was not checked, and for the test if none was. */
+  private static List<JUnitXml.Case> notChecked(String className, GateReport report, GatedRow row) {
+    List<JUnitXml.Case> cases = new ArrayList<>();
+    if (report.unchecked().contains(row.label())) {
+      cases.add(skipped(className, row.lasting(), "not checked: " + GateSentences.NO_METRIC));
+    }
+    for (Metric metric : report.skipped(row)) {
+      String name = row.lasting() + " " + metric.name();
+      cases.add(skipped(className, name, "not checked: " + GateSentences.whySkipped(metric)));
+    }
+    for (Metric metric : row.withheld()) {
+      String name = row.lasting() + " " + metric.name();
+      cases.add(skipped(className, name, "withheld because of load generator delays"));
+    }
+    return cases;
+  }
+
+  private static JUnitXml.Case skipped(String className, String name, String reason) {
+    return testCase(className, name, List.of(), false, new JUnitXml.Outcome.Skipped(reason));
+  }
+
+  /** Writes a refusal as a single test case, which has an error unless it missed a target. */
+  public static void write(GateRefusal refusal, Instant startedAt, Appendable out)
+      throws IOException {
+    String reasons = String.join("\n", refusal.reasons());
+    JUnitXml.Outcome error =
+        refusal.kind() == GateRefusal.Kind.TARGET_MISSED
+            ? new JUnitXml.Outcome.Failed(refusal.kind().name(), refusal.what(), reasons)
+            : new JUnitXml.Outcome.Erred(refusal.kind().name(), refusal.what(), reasons);
+    suite(
+            refusal.profile(),
+            startedAt,
+            Map.of("Result", refusal.result()),
+            List.of(decided(className(refusal.profile()), error)))
+        .write(out);
+  }
+
+  private static String className(String profile) {
+    return JUnitFormat.className("etcd-bench.gate.", profile);
+  }
+
+  private static JUnitXml suite(
+      String profile,
+      Instant startedAt,
+      Map<String, String> properties,
+      List<JUnitXml.Case> cases) {
+    return new JUnitXml("etcd-bench gate " + profile, startedAt, Duration.ZERO, properties, cases);
+  }
+
+  private static JUnitXml.Case decided(String className, JUnitXml.Outcome outcome) {
+    return new JUnitXml.Case(className, DECIDED, Duration.ZERO, outcome, Map.of());
+  }
+
+  private static JUnitXml.Case testCase(
+      String className,
+      String name,
+      List<String> cells,
+      boolean throttled,
+      JUnitXml.Outcome outcome) {
+    Map<String, String> figures = new LinkedHashMap<>();
+    for (int i = 1; i < cells.size(); i++) {
+      if (!cells.get(i).isEmpty()) {
+        figures.put(PROPERTIES.get(i - 1), cells.get(i));
+      }
+    }
+    if (throttled) {
+      figures.put("latency_throttled", "true");
+    }
+    return new JUnitXml.Case(className, name, Duration.ZERO, outcome, figures);
+  }
+
+  private static JUnitXml.Outcome outcome(
+      GateReport report, GatedFigure figure, List<String> cells) {
+    Optional<String> explanation =
+        report.explanations().stream()
+            .filter(
+                one -> one.row().equals(figure.candidate().row()) && ExplanationText.informs(one))
+            .map(one -> "; " + ExplanationText.of(one))
+            .findFirst();
+    Optional<String> addition =
+        figure.verdict() == GateVerdict.REGRESSION
+            ? explanation
+            : figure.runsNeeded().map(GateJUnit::advice);
+    return outcome(cells, figure.verdict(), "REGRESSION", addition.orElse(""));
+  }
+
+  private static JUnitXml.Outcome outcome(GatedErrors errors) {
+    return outcome(GateCells.errorRow(errors), errors.verdict(), "ERRORS", "");
+  }
+
+  private static JUnitXml.Outcome outcome(
+      List<String> cells, GateVerdict verdict, String failure, String addition) {
+    String message = cells.get(cells.size() - 1);
+    String text =
+        cells.get(1) + " before, " + cells.get(2) + " now " + cells.get(3) + " " + cells.get(4);
+    return switch (verdict) {
+      case PASS, IMPROVEMENT -> new JUnitXml.Outcome.Passed();
+      case INCONCLUSIVE -> new JUnitXml.Outcome.Skipped(message + ": " + text.strip() + addition);
+      case REGRESSION -> new JUnitXml.Outcome.Failed(failure, message, text.strip() + addition);
+    };
+  }
+
+  /** Explains the run count in the verdict, because JUnit output has no footnotes. */
+  private static String advice(RunsAdvice needed) {
+    if (needed.tooMany()) {
+      return "; more than " + RunsAdvice.MOST + " runs per side would be needed";
+    }
+    return needed.leastOnly()
+        ? "; run-to-run variation is unknown"
+        : "; that many runs per side give an 80% chance of detecting a difference as large as the tolerance";
+  }
+}

@@ -1,5 +1,0 @@
-/** Tells which undecided results deserve attention. Internal. */
-@NullMarked
-package org.etcdbench.report.gate.internal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The flags and the output of etcd's {@code benchmark} tool, which {@code import} reads and the
- * {@code benchmark} command imitates.
- */
-@NullMarked
-package org.etcdbench.report.internal.benchmark;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,134 @@
+package org.etcdbench.report.trend;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.etcdbench.core.util.Units;
+import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.trend.TrendAnswer.Badge;
+import org.etcdbench.report.util.Groups;
+
+/**
+ * A confirmed or possible change of one metric. The sentences, the table and the chart of a trend's
+ * summary are all made from these.
+ *
+ * @param index that of the first point after the change
+ * @param pointsAfter how many results show it
+ */
+public record TrendFinding(
+    Badge badge,
+    TrendRow row,
+    TrendSeries series,
+    int index,
+    double before,
+    double after,
+    int pointsAfter) {
+
+  /**
+   * Groups the findings that began with the same result and have the same status and direction. The
+   * most urgent group comes first, and then the latest.
+   */
+  public static List<List<TrendFinding>> grouped(Trend trend, List<TrendRow> rows) {
+    record Group(Badge badge, Instant startedAt, boolean worse) {}
+    List<TrendSeries> notRecovered = trend.notRecovered();
+    List<TrendFinding> all = new ArrayList<>();
+    for (TrendRow row : rows) {
+      for (TrendSeries series : row.series()) {
+        series
+            .latestConfirmed()
+            .map(change -> of(confirmed(notRecovered, series, change), row, series, change))
+            .ifPresent(all::add);
+        series
+            .latestChange()
+            .filter(TrendChange::waits)
+            .map(change -> of(Badge.WAIT, row, series, change))
+            .ifPresent(all::add);
+        series.spikes().stream()
+            .filter(TrendSpike::last)
+            .map(spike -> of(row, series, spike))
+            .forEach(all::add);
+      }
+    }
+    all.addAll(behind(trend, rows, all));
+    all.sort(
+        Comparator.comparingInt(TrendFinding::rank)
+            .thenComparing(TrendFinding::startedAt, Comparator.reverseOrder()));
+    return List.copyOf(
+        Groups.by(all, one -> new Group(one.badge(), one.startedAt(), one.worse())).values());
+  }
+
+  /** The metrics that are behind their reference, unless a change for the worse explains it. */
+  private static List<TrendFinding> behind(
+      Trend trend, List<TrendRow> rows, List<TrendFinding> changes) {
+    List<TrendSeries> unexplained = new ArrayList<>(BehindReference.of(trend));
+    changes.stream()
+        .filter(TrendFinding::worse)
+        .map(TrendFinding::series)
+        .forEach(unexplained::remove);
+    List<TrendFinding> behind = new ArrayList<>();
+    for (TrendRow row : rows) {
+      for (TrendSeries series : row.series()) {
+        if (unexplained.contains(series)) {
+          int last = series.points().size() - 1;
+          double ratio = series.points().get(last).score();
+          behind.add(new TrendFinding(Badge.BEHIND, row, series, last, 1, ratio, 1));
+        }
+      }
+    }
+    return behind;
+  }
+
+  private static Badge confirmed(
+      List<TrendSeries> notRecovered, TrendSeries series, TrendChange change) {
+    if (change.meaning() == TrendChange.Meaning.WORSE) {
+      return Badge.WORSE;
+    }
+    return notRecovered.contains(series) ? Badge.NOT_RECOVERED : Badge.BETTER;
+  }
+
+  private static TrendFinding of(
+      Badge badge, TrendRow row, TrendSeries series, TrendChange change) {
+    return new TrendFinding(
+        badge, row, series, change.index(), change.before(), change.after(), change.pointsAfter());
+  }
+
+  private static TrendFinding of(TrendRow row, TrendSeries series, TrendSpike spike) {
+    return new TrendFinding(
+        Badge.WAIT,
+        row,
+        series,
+        spike.index(),
+        spike.usual(),
+        series.points().get(spike.index()).score(),
+        1);
+  }
+
+  /** 0 is the most urgent. A possible loss comes before a lag, because it says where to look. */
+  private int rank() {
+    return switch (badge) {
+      case WORSE -> 0;
+      case WAIT -> worse() ? 1 : 3;
+      case BEHIND -> 2;
+      case NOT_RECOVERED -> 4;
+      case BETTER, NOT_WORSE -> 5;
+    };
+  }
+
+  public Instant startedAt() {
+    return series.points().get(index).startedAt();
+  }
+
+  public boolean worse() {
+    return (series.metric().better() == Metric.Better.HIGHER) != (after > before);
+  }
+
+  public double changePct() {
+    return Units.PERCENT * (after / before - 1);
+  }
+
+  /** The decimals of the change in percent: none, unless it would then be 0. */
+  public int decimals() {
+    return Math.abs(changePct()) < 0.95 ? 1 : 0;
+  }
+}

@@ -1,0 +1,26 @@
+package org.etcdbench.report.util;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Groups items by key, in order of first appearance. */
+public final class Groups {
+  private Groups() {}
+
+  public static <T, K> Map<K, List<T>> by(List<T> items, Function<T, K> key) {
+    return items.stream()
+        .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
+  }
+
+  /** Converts each label and its items to one value. */
+  public static <T, R> List<R> map(
+      List<T> items, Function<T, String> label, BiFunction<String, List<T>, R> group) {
+    return by(items, label).entrySet().stream()
+        .map(one -> group.apply(one.getKey(), one.getValue()))
+        .toList();
+  }
+}

@@ -1,0 +1,129 @@
+package org.etcdbench.report.util;
+
+import static org.etcdbench.core.util.Units.PERCENT;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.GeneratorResult;
+import org.etcdbench.core.result.Indicator;
+import org.etcdbench.core.result.MachineUse;
+import org.etcdbench.core.result.MemberMetrics;
+import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.util.Median;
+
+/** CPU use by processes other than the members and the generator. */
+public final class OtherProcesses {
+  /** Their use includes kernel work for the test, which reaches 7% on an otherwise idle machine. */
+  private static final double LIMIT_PCT = 15;
+
+  /**
+   * With members elsewhere, other processes matter only once the generator may wait for a CPU. The
+   * limit also leaves room for local members that were not recognized or monitored.
+   */
+  private static final double GENERATOR_LIMIT_PCT = 60;
+
+  /** Four times the gentle load. */
+  private static final double LIGHT_PER_SEC = 200;
+
+  private OtherProcesses() {}
+
+  /** Their highest use during these tests, without a final period; empty if it was negligible. */
+  public static Optional<String> clause(Stream<ScenarioResult> rows) {
+    return rows.flatMap(row -> besideMembersPct(row).stream())
+        .max(Comparator.naturalOrder())
+        .filter(pct -> pct > LIMIT_PCT)
+        .map(pct -> "Other processes used up to " + Math.round(pct) + "% of the CPU");
+  }
+
+  /** A sentence on a machine that was busy during the selected tests; empty if it was not. */
+  public static Optional<String> warning(
+      List<BenchResult> results, Predicate<ScenarioResult> selected) {
+    // strace, which simulates slow disks, would count as another process
+    List<ScenarioResult> rows =
+        results.stream()
+            .filter(result -> result.environment().whatIf() == null)
+            .flatMap(result -> result.scenarios().stream())
+            .filter(selected)
+            .toList();
+    return clause(rows.stream())
+        .or(() -> generatorClause(rows))
+        .map(text -> text + "; run again when the machine is idle.");
+  }
+
+  /** Known only if all members are monitored, and run on the generator's machine. */
+  private static Optional<Double> besideMembersPct(ScenarioResult row) {
+    return row.foundCause().map(cause -> cause.indicators().get(Indicator.OTHERS_BUSY_PCT));
+  }
+
+  private static Optional<String> generatorClause(List<ScenarioResult> rows) {
+    return rows.stream()
+        .filter(row -> besideMembersPct(row).isEmpty())
+        .map(OtherProcesses::besideGeneratorPct)
+        .filter(pct -> pct > GENERATOR_LIMIT_PCT)
+        .max(Comparator.naturalOrder())
+        .map(
+            pct ->
+                "The generator's machine was busy: other processes used "
+                    + Math.round(pct)
+                    + "% of its CPUs, which can raise the measured latencies");
+  }
+
+  /** The median over the runs on an existing cluster; NaN if it is unknown. */
+  private static double besideGeneratorPct(ScenarioResult row) {
+    return Median.of(
+        row.measuredRuns().stream()
+            .filter(run -> !run.keyPrefix().isEmpty())
+            .flatMapToDouble(run -> besideGeneratorPct(row.scenario(), run).stream())
+            .toArray());
+  }
+
+  private static OptionalDouble besideGeneratorPct(Scenario test, RunResult run) {
+    Optional<MachineUse> machine = run.observations().flatMap(Observations::machineUse);
+    List<GeneratorResult> generator =
+        run.measured().stream().flatMap(one -> one.recordedGenerator().stream()).toList();
+    double elapsedNs = generator.stream().mapToLong(GeneratorResult::elapsedNs).sum();
+    OptionalDouble membersPct = membersPct(test, run);
+    if (machine.isEmpty() || elapsedNs == 0 || membersPct.isEmpty()) {
+      return OptionalDouble.empty();
+    }
+    double ownPct =
+        PERCENT * generator.stream().mapToLong(GeneratorResult::cpuNs).sum() / elapsedNs
+            + membersPct.getAsDouble();
+    return OptionalDouble.of(
+        machine.get().busyPct()
+            - Objects.requireNonNullElse(machine.get().otherRunsPct(), 0.0)
+            - ownPct / machine.get().cpus());
+  }
+
+  /**
+   * The members' CPU use to leave out, in percent of one CPU; empty if it is unknown. A member in a
+   * local container looks remote, and a heavy load would make it look like another process, so all
+   * members count then. A light load cannot make them fill a machine.
+   */
+  private static OptionalDouble membersPct(Scenario test, RunResult run) {
+    List<MemberMetrics> members = run.observations().map(Observations::members).orElse(List.of());
+    List<String> here = run.observations().map(Observations::here).orElse(List.of());
+    boolean light = test.load() instanceof OpenLoad open && open.peakPerSec() <= LIGHT_PER_SEC;
+    boolean allKnown =
+        !members.isEmpty()
+            && run.before().others().isEmpty()
+            && members.stream().allMatch(member -> member.cpuPct().isPresent());
+    return light || allKnown
+        ? OptionalDouble.of(
+            members.stream()
+                .filter(member -> !light || here.contains(member.member()))
+                .flatMapToDouble(member -> member.cpuPct().stream())
+                .sum())
+        : OptionalDouble.empty();
+  }
+}
