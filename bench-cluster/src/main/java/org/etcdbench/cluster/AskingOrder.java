@@ -8,7 +8,7 @@ import org.etcdbench.core.util.Require;
  * The order in which to try members. The last member to respond comes first, so that an
  * unresponsive member delays only one request. Thread-safe.
  */
-public final class AskingOrder {
+final class AskingOrder {
   private final int members;
   private volatile int first;
 
@@ -17,13 +17,13 @@ public final class AskingOrder {
    *
    * @param members the number of members, at least 1
    */
-  public AskingOrder(int members) {
+  AskingOrder(int members) {
     Require.atLeast("members", members, 1);
     this.members = members;
   }
 
   /** Returns the member indices in the order to try. */
-  public List<Integer> indices() {
+  List<Integer> indices() {
     int begin = first;
     List<Integer> indices = new ArrayList<>(List.of(begin));
     for (int i = 0; i < members; i++) {
@@ -35,7 +35,7 @@ public final class AskingOrder {
   }
 
   /** Records that the member at this zero-based index responded. */
-  public void answered(int index) {
+  void answered(int index) {
     if (index < 0 || index >= members) {
       throw new IllegalArgumentException("index must be >= 0 and < " + members + ", got: " + index);
     }

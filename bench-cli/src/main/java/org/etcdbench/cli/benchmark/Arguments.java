@@ -10,7 +10,7 @@ import org.etcdbench.imports.benchmark.Flag;
 import org.etcdbench.imports.benchmark.Subcommand;
 
 /** The operands and flags of a subcommand. Remembers which flags were read. Not thread-safe. */
-public final class Arguments {
+final class Arguments {
   /** The spellings of Go's {@code strconv.ParseBool}. */
   private static final Set<String> TRUE = Set.of("1", "t", "T", "true", "TRUE", "True");
 
@@ -26,7 +26,7 @@ public final class Arguments {
    *
    * @throws UsageException if it does not
    */
-  public Arguments(Subcommand subcommand, List<String> operands, Map<Flag, String> given) {
+  Arguments(Subcommand subcommand, List<String> operands, Map<Flag, String> given) {
     this.subcommand = subcommand;
     this.operands = List.copyOf(operands);
     this.given = Map.copyOf(given);
@@ -45,7 +45,7 @@ public final class Arguments {
     return TRUE.contains(value);
   }
 
-  public Subcommand subcommand() {
+  Subcommand subcommand() {
     return subcommand;
   }
 

@@ -31,7 +31,7 @@ import org.etcdbench.report.util.Results;
  * @param keep whether the keys were kept
  * @param program the program's name in a suggested command
  */
-public record Conclusion(BenchResult result, boolean keep, String program) {
+record Conclusion(BenchResult result, boolean keep, String program) {
   /** The other notes that change a figure are among the summary's caveats. */
   private static final Set<Finding.Code> AFFECT_FIGURES =
       Set.of(
@@ -52,7 +52,7 @@ public record Conclusion(BenchResult result, boolean keep, String program) {
   private static final double BRIEF_MS = 500;
 
   /** Returns one line for each statement. */
-  public List<String> lines() {
+  List<String> lines() {
     Summary summary = Summary.of(result);
     List<String> lines = new ArrayList<>();
     keys().ifPresent(lines::add);
@@ -82,7 +82,7 @@ public record Conclusion(BenchResult result, boolean keep, String program) {
   }
 
   /** Says what the load did that its figures do not show, such as its retries. */
-  public List<String> facts() {
+  List<String> facts() {
     return result.scenarios().stream()
         .flatMap(
             row ->
@@ -103,7 +103,7 @@ public record Conclusion(BenchResult result, boolean keep, String program) {
   }
 
   /** One line for each kind of finding that affects a figure, and that the summary leaves out. */
-  public List<String> warnings(Summary summary) {
+  List<String> warnings(Summary summary) {
     String standing = summary.standing().reason();
     Map<Finding.Code, String> first = new EnumMap<>(Finding.Code.class);
     Results.rows(List.of(result))

@@ -19,7 +19,7 @@ import picocli.CommandLine.Model.OptionSpec;
  * The flags of etcd's {@code benchmark} as the options of one command. As in the original, every
  * flag may precede or follow the subcommand, and the last of a repeated flag counts.
  */
-public final class FlagOptions {
+final class FlagOptions {
   private final Map<Flag, String> given = new EnumMap<>(Flag.class);
 
   /**
@@ -27,7 +27,7 @@ public final class FlagOptions {
    *
    * @param subcommand the subcommand, if the parser has reached it
    */
-  public void addTo(CommandSpec command, Supplier<Optional<Subcommand>> subcommand) {
+  void addTo(CommandSpec command, Supplier<Optional<Subcommand>> subcommand) {
     command.parser().overwrittenOptionsAllowed(true);
     for (Flag flag : Flag.values()) {
       boolean used =
@@ -66,12 +66,12 @@ public final class FlagOptions {
   }
 
   /** The flags that were given, with their values. */
-  public Map<Flag, String> given() {
+  Map<Flag, String> given() {
     return new EnumMap<>(given);
   }
 
   /** Adds the flags to the record of a command line. */
-  public Invocation recordedIn(Invocation others, Subcommand subcommand) {
+  Invocation recordedIn(Invocation others, Subcommand subcommand) {
     List<Argument> arguments =
         others.arguments().stream()
             .filter(one -> given.keySet().stream().noneMatch(f -> f.option().equals(one.option())))

@@ -19,10 +19,10 @@ import org.etcdbench.imports.benchmark.Subcommand;
 import org.etcdbench.report.export.PerfdashFormat;
 
 /** Writes the files of {@code --report-perfdash}, with the original's names. */
-public record PerfdashFiles(Subcommand subcommand, Map<String, String> environment) {
+record PerfdashFiles(Subcommand subcommand, Map<String, String> environment) {
 
   /** Writes a valid result, and returns the files. */
-  public List<Path> write(BenchResult result) {
+  List<Path> write(BenchResult result) {
     ScenarioResult first = result.scenarios().get(0);
     Map<String, ScenarioResult> rows = new LinkedHashMap<>();
     switch (subcommand) {

@@ -9,11 +9,11 @@ import org.etcdbench.cli.console.Screen;
  * Decides whether a user can see and answer a question. The original asks none, so its commands
  * often discard stderr or run in the background.
  */
-public final class Prompts {
+final class Prompts {
   private Prompts() {}
 
   /** Whether stderr reaches a terminal that this process may read. True if that is unknown. */
-  public static boolean visible(Map<String, String> environment) {
+  static boolean visible(Map<String, String> environment) {
     String terminal = environment.get(Screen.VARIABLE);
     return terminal == null
         || (List.of(terminal.split(" ", -1)).contains("err") && new ProcessWindow().inForeground());

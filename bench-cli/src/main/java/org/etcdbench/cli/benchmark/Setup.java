@@ -12,18 +12,17 @@ import org.etcdbench.report.summary.ReliableResult;
  * @param stopIf the latency limits on an existing cluster; empty for the default
  * @param askedRuns the value of {@code --runs}; empty for the default
  */
-public record Setup(
-    List<Integer> members, int endpoints, List<String> stopIf, OptionalInt askedRuns) {
+record Setup(List<Integer> members, int endpoints, List<String> stopIf, OptionalInt askedRuns) {
   /** Higher than the limit of {@code run}, because this command asks for full speed. */
   private static final String DEFAULT_STOP_IF = "p99>1s";
 
-  public Setup {
+  Setup {
     members = List.copyOf(members);
     stopIf = stopIf.isEmpty() ? List.of(DEFAULT_STOP_IF) : List.copyOf(stopIf);
   }
 
   /** Whether several cluster sizes are compared. */
-  public boolean compares() {
+  boolean compares() {
     return members.size() > 1;
   }
 

@@ -27,14 +27,14 @@ import org.etcdbench.imports.benchmark.OriginalLayout;
 import org.etcdbench.imports.benchmark.Subcommand;
 
 /** Prints each run in the original's layout as soon as it is measured, before the cleanup. */
-public final class Summaries implements RunListener {
+final class Summaries implements RunListener {
   private final Layout layout;
   private final Consumer<String> out;
   private final Consumer<String> warnings;
   private final Map<Scenario, NavigableMap<Long, Latency>> samples = new HashMap<>();
 
   /** The flags that affect the output. */
-  public record Layout(
+  record Layout(
       Subcommand subcommand,
       Consistency consistency,
       boolean precise,
@@ -50,7 +50,7 @@ public final class Summaries implements RunListener {
     }
   }
 
-  public Summaries(Layout layout, Consumer<String> out, Consumer<String> warnings) {
+  Summaries(Layout layout, Consumer<String> out, Consumer<String> warnings) {
     this.layout = layout;
     this.out = out;
     this.warnings = warnings;

@@ -9,8 +9,8 @@ import java.util.List;
  * @param notes how the load differs from the original's or from what users expect, one line each
  * @param needsAllMembers whether the load goes to members that the endpoints may omit
  */
-public record Translation(String profile, List<String> notes, boolean needsAllMembers) {
-  public Translation {
+record Translation(String profile, List<String> notes, boolean needsAllMembers) {
+  Translation {
     notes = List.copyOf(notes);
   }
 }

@@ -18,7 +18,7 @@ import org.etcdbench.imports.benchmark.Flag;
 import org.etcdbench.imports.benchmark.Subcommand;
 
 /** Translates a subcommand of etcd's {@code benchmark} into a profile. */
-public final class Translator {
+final class Translator {
   /** The value size on etcd's performance page. */
   static final int USUAL_VALUE_BYTES = 256;
 
@@ -41,7 +41,7 @@ public final class Translator {
   }
 
   /** Why the subcommand is refused and what to run instead; empty if it is supported. */
-  public static Optional<String> refusal(Subcommand subcommand, String program) {
+  static Optional<String> refusal(Subcommand subcommand, String program) {
     return alternative(subcommand)
         .map(
             other ->
@@ -78,7 +78,7 @@ public final class Translator {
    *
    * @throws UsageException if a flag is invalid or cannot be reproduced
    */
-  public static Translation of(Arguments arguments, Setup setup) {
+  static Translation of(Arguments arguments, Setup setup) {
     Translator self = new Translator(arguments, setup);
     Map<String, String> test =
         switch (arguments.subcommand()) {
@@ -96,7 +96,7 @@ public final class Translator {
   }
 
   /** Translates {@link ProfileNames#TABLE}, whose arguments are those of {@code put}. */
-  public static Translation ofTable(Arguments arguments, Setup setup) {
+  static Translation ofTable(Arguments arguments, Setup setup) {
     Translator self = new Translator(arguments, setup);
     return self.finish(ProfileNames.TABLE, self.table(), true);
   }

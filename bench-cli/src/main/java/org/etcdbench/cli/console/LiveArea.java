@@ -16,7 +16,7 @@ import org.etcdbench.report.util.Printable;
  * a resize, that count would be unknown: some terminals wrap existing lines again, and others cut
  * them.
  */
-public final class LiveArea {
+final class LiveArea {
   /**
    * Erases this line, and then everything from its second column on. From the first column of the
    * first row, tmux would move the erased lines to the scrollback.
@@ -38,12 +38,12 @@ public final class LiveArea {
   private boolean lineIncomplete;
 
   /** Creates an empty area on a stream that records its failures instead of throwing them. */
-  public LiveArea(OutputStream terminal) {
+  LiveArea(OutputStream terminal) {
     this.terminal = terminal;
   }
 
   /** Wraps a stream that may reach the same terminal, so that its output replaces the area. */
-  public OutputStream erasedBefore(OutputStream stream) {
+  OutputStream erasedBefore(OutputStream stream) {
     return new OtherOutput(stream);
   }
 

@@ -50,7 +50,7 @@ public final class LiveDisplay {
    *
    * @param masked hides the secrets in a line
    */
-  public LiveDisplay(
+  LiveDisplay(
       LiveArea area, Window window, Ticker ticker, Traits traits, UnaryOperator<String> masked) {
     this.area = area;
     this.window = window;

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
  * Makes a terminal break long lines between words, by filling the rest of a row with spaces. Unlike
  * a line break, the spaces keep a command intact when it is copied.
  */
-public final class SoftWrap {
+final class SoftWrap {
   private static final int INDENT = 2;
 
   /** The spaces before a word, and the word. Spaces in quotes belong to the word. */
@@ -16,7 +16,7 @@ public final class SoftWrap {
   private SoftWrap() {}
 
   /** Lays out text that starts in the first column. */
-  public static String at(int columns, String text) {
+  static String at(int columns, String text) {
     StringBuilder wrapped = new StringBuilder();
     for (String line : text.split("(?<=\n)", -1)) {
       // the width of a tab depends on the terminal

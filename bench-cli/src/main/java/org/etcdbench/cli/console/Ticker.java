@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Repeats a task, often enough for a clock that shows seconds. */
 @FunctionalInterface
-public interface Ticker {
+interface Ticker {
   /** Short enough that the seconds of a clock seem to pass evenly. */
   long PERIOD_MS = 250;
 

@@ -48,7 +48,7 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /** The options with which {@code predict} measures an existing cluster, and that measurement. */
-public final class WriteMeasurement {
+final class WriteMeasurement {
 
   @Mixin private ExistingOptions existing = new ExistingOptions();
   @Mixin private ProfileOptions options;
@@ -58,12 +58,12 @@ public final class WriteMeasurement {
   private CommandSpec command;
 
   /** Whether there is a cluster to measure. */
-  public boolean given() {
+  boolean given() {
     return existing.given();
   }
 
   /** Refuses the options of a measurement that does not take place. */
-  public void check() {
+  void check() {
     ParseResult parsed = command.commandLine().getParseResult();
     for (OptionSpec option : own.options()) {
       if (!given() && parsed.hasMatchedOption(option.longestName())) {
@@ -79,7 +79,7 @@ public final class WriteMeasurement {
    * @param voters receives the voting members' names before any load, and may refuse them
    * @param then continues with a usable result and its directory, and returns the exit code
    */
-  public int run(Surroundings surroundings, Consumer<List<String>> voters, Continuation then)
+  int run(Surroundings surroundings, Consumer<List<String>> voters, Continuation then)
       throws ClusterException, InterruptedException {
     existing.useAllMembers();
     ClusterOptions cluster = new ClusterOptions(existing);
@@ -212,7 +212,7 @@ public final class WriteMeasurement {
 
   /** The step after a successful measurement. */
   @FunctionalInterface
-  public interface Continuation {
+  interface Continuation {
     /** Returns the exit code. */
     int with(BenchResult result, Path directory) throws ClusterException, InterruptedException;
   }

@@ -5,11 +5,11 @@ import java.net.URI;
 import java.net.UnknownHostException;
 
 /** Recognizes local members by their URLs. */
-public final class Loopback {
+final class Loopback {
   private Loopback() {}
 
   /** Whether the URL's host is a loopback address or {@code localhost}, without a DNS query. */
-  public static boolean is(URI url) {
+  static boolean is(URI url) {
     try {
       String host = url.getHost();
       boolean known = host.startsWith("127.") || host.equals("localhost") || host.equals("[::1]");

@@ -9,7 +9,7 @@ import org.etcdbench.cluster.ControlPlane;
 import org.etcdbench.core.scenario.Scenario;
 
 /** Gives the trials of a search equal conditions, and measures how the machine's speed differed. */
-public final class BetweenTrials {
+final class BetweenTrials {
   private static final Duration REFERENCE = Duration.ofSeconds(1);
 
   /** A member reports freed pages up to three commits late, because its readers still hold them. */
@@ -30,7 +30,7 @@ public final class BetweenTrials {
   private long tidyRevision = 1;
 
   /** The check of a single rate has no trials to compare, so {@code searching} is false for it. */
-  public BetweenTrials(Cluster cluster, Scenario test, RecoveryProbe probe, boolean searching) {
+  BetweenTrials(Cluster cluster, Scenario test, RecoveryProbe probe, boolean searching) {
     this.cluster = cluster;
     this.test = test;
     this.probe = probe;
@@ -72,7 +72,7 @@ public final class BetweenTrials {
   }
 
   /** How many of the test's requests fit in the databases, after {@link #makeRoom}. */
-  public double roomForRequests() throws ClusterException, InterruptedException {
+  double roomForRequests() throws ClusterException, InterruptedException {
     return makeRoom().requests(test);
   }
 

@@ -11,7 +11,7 @@ import org.etcdbench.core.result.TrialReason;
  * Checks a single rate with one trial, and a second if the first fails. On a shared cluster, tries
  * lower rates first and stops if one fails.
  */
-public final class RateCheck implements Search {
+final class RateCheck implements Search {
   private static final Duration STEP = Duration.ofSeconds(10);
 
   private final double perSec;
@@ -25,7 +25,7 @@ public final class RateCheck implements Search {
    *
    * @param fromBelow whether to try a quarter and half of the rate first
    */
-  public RateCheck(Effort effort, List<Criterion> criteria, double perSec, boolean fromBelow) {
+  RateCheck(Effort effort, List<Criterion> criteria, double perSec, boolean fromBelow) {
     this.effort = effort;
     this.perSec = perSec;
     this.assessment = new Assessment(List.copyOf(criteria));

@@ -28,7 +28,7 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 
 /** Runs the trials of a search sequentially on one cluster. */
-public final class RateTrials {
+final class RateTrials {
   /** Findings that end a search, because further trials would be meaningless. */
   private static final Set<Code> FATAL =
       EnumSet.of(
@@ -60,7 +60,7 @@ public final class RateTrials {
   private final TrialExclusions exclusions = new TrialExclusions();
 
   /** Executes one run at a given rate. */
-  public interface Runner {
+  interface Runner {
     /** Returns the scenario for a proposed rate. */
     Scenario scenario(Proposal proposal);
 
@@ -77,7 +77,7 @@ public final class RateTrials {
    * @param usual the probe's median response time on the idle cluster
    * @param keep receives each trial with its run
    */
-  public RateTrials(
+  RateTrials(
       Time time,
       Runner runner,
       StopRules stopRules,
@@ -101,10 +101,10 @@ public final class RateTrials {
    *
    * @param why a sentence; empty if nothing restricted the search
    */
-  public record Ended(End end, String why) {}
+  record Ended(End end, String why) {}
 
   /** Runs proposed trials until the search completes or is aborted. */
-  public Ended run(Search search) throws ClusterException, InterruptedException {
+  Ended run(Search search) throws ClusterException, InterruptedException {
     RateCeiling ceiling = new RateCeiling(search);
     runner.between().referencePerSec();
     for (Optional<Proposal> next = search.next(); next.isPresent(); next = search.next()) {
@@ -201,19 +201,19 @@ public final class RateTrials {
   }
 
   /** Only a long trial would contain the API servers' compaction, and so measure another load. */
-  public static Search suited(RateSearch search, Scenario test) {
+  static Search suited(RateSearch search, Scenario test) {
     return test.apiServers().isPresent() ? search.withoutLongTrials() : search;
   }
 
   /** Returns the scenario that identifies a rate's row, regardless of trial length. */
-  public static Scenario atRate(Scenario test, double perSec) {
+  static Scenario atRate(Scenario test, double perSec) {
     OpenLoad most = (OpenLoad) test.load();
     OpenLoad load =
         new OpenLoad(most.conns(), new Rate.Constant(perSec), Arrival.POISSON, most.maxInFlight());
     return at(test, load, test.measurement());
   }
 
-  public static Scenario at(Scenario test, OpenLoad load, Iterations measurement) {
+  static Scenario at(Scenario test, OpenLoad load, Iterations measurement) {
     return test.with(load, new Iterations(1, new IterationLength.Time(WARMUP)), measurement);
   }
 }

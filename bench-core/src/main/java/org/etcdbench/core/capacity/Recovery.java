@@ -9,12 +9,12 @@ import org.etcdbench.core.util.Median;
  * Detects when probe latency returns to normal after an overload. A cluster can respond long before
  * it recovers, or stay slow, which would distort the next trial.
  */
-public final class Recovery {
+final class Recovery {
   /** How long latency must stay normal. */
-  public static final Duration STEADY = Duration.ofSeconds(5);
+  static final Duration STEADY = Duration.ofSeconds(5);
 
   /** The time after which the cluster is reported as not recovered. */
-  public static final Duration LIMIT = Duration.ofSeconds(60);
+  static final Duration LIMIT = Duration.ofSeconds(60);
 
   /** The tolerated factor over normal latency, to allow for noise. */
   private static final double TOLERANCE = 1.25;
@@ -27,7 +27,7 @@ public final class Recovery {
    *
    * @param usual the probe's median response time before the overload
    */
-  public Recovery(Duration usual) {
+  Recovery(Duration usual) {
     this.usualNs = usual.toNanos();
   }
 
@@ -37,7 +37,7 @@ public final class Recovery {
    * @param median the median response time in that second
    * @return whether the cluster has recovered
    */
-  public boolean after(Duration median) {
+  boolean after(Duration median) {
     lastNs.addLast(median.toNanos());
     if (lastNs.size() > STEADY.toSeconds()) {
       lastNs.removeFirst();

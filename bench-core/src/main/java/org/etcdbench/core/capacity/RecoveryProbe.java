@@ -36,7 +36,7 @@ import org.etcdbench.core.util.Median;
 import org.etcdbench.core.workload.Workload;
 
 /** Measures a cluster's latency and reference throughput between trials. */
-public final class RecoveryProbe {
+final class RecoveryProbe {
   /** Enough for a median each second, but negligible for a healthy cluster. */
   static final int MAX_PER_SEC = 50;
 
@@ -66,7 +66,7 @@ public final class RecoveryProbe {
    *
    * @param test supplies the requests and caps the probe's rate
    */
-  public RecoveryProbe(Session session, HeldCluster held, Scenario test, Plan plan) {
+  RecoveryProbe(Session session, HeldCluster held, Scenario test, Plan plan) {
     this.time = session.time();
     this.drivers = load -> held.driver(session, load, !held.cluster().managed());
     this.cluster = held.cluster();
@@ -105,7 +105,7 @@ public final class RecoveryProbe {
    *
    * @param maxRequests ends the load early, before it sends about this many
    */
-  public double closedPerSec(Duration length, double maxRequests)
+  double closedPerSec(Duration length, double maxRequests)
       throws ClusterException, InterruptedException {
     return with(
         lane -> {
@@ -127,7 +127,7 @@ public final class RecoveryProbe {
    *
    * @param closedPerSec the throughput without watchers, which limits the result
    */
-  public double withWatchersPerSec(double closedPerSec, double maxRequests)
+  double withWatchersPerSec(double closedPerSec, double maxRequests)
       throws ClusterException, InterruptedException {
     if (scenario.watchers() == 0) {
       return closedPerSec;
@@ -145,7 +145,7 @@ public final class RecoveryProbe {
   }
 
   /** Gives a custom test the load of {@link #closedPerSec}, because its rate is only a limit. */
-  public static Scenario atFullSpeed(Scenario test) {
+  static Scenario atFullSpeed(Scenario test) {
     return test.custom()
         ? test.with(new ClosedLoad(1, CLIENTS), test.warmup(), test.measurement())
         : test;
@@ -182,7 +182,7 @@ public final class RecoveryProbe {
   }
 
   /** Measures the median response time of the idle cluster. */
-  public Duration usual() throws ClusterException, InterruptedException {
+  Duration usual() throws ClusterException, InterruptedException {
     try (GuardMonitor monitor = startGuards();
         ActiveLoad lane = open(monitor)) {
       List<Duration> medians = new ArrayList<>();

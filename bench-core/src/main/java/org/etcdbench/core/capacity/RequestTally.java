@@ -18,7 +18,7 @@ import org.etcdbench.core.scenario.Operation;
  *
  * <p>Times are in nanoseconds since the trial started. Thread-safe.
  */
-public final class RequestTally {
+final class RequestTally {
   private static final long SLOT_NS = Duration.ofMillis(50).toNanos();
 
   /** Late requests less than half a second apart form one episode. */
@@ -38,7 +38,7 @@ public final class RequestTally {
    *
    * @param longest requests that are due later are not counted
    */
-  public RequestTally(List<Criterion> criteria, Duration longest) {
+  RequestTally(List<Criterion> criteria, Duration longest) {
     int slots = Math.toIntExact(longest.toNanos() / SLOT_NS + 1);
     this.criteria = List.copyOf(criteria);
     this.due = new AtomicIntegerArray(slots);
@@ -47,12 +47,12 @@ public final class RequestTally {
     this.bad = criteria.stream().map(criterion -> new AtomicIntegerArray(slots)).toList();
   }
 
-  public List<Criterion> criteria() {
+  List<Criterion> criteria() {
     return criteria;
   }
 
   /** Records a scheduled request. */
-  public void due(long dueNs) {
+  void due(long dueNs) {
     int slot = slot(dueNs);
     if (slot < due.length()) {
       due.getAndIncrement(slot);
@@ -60,7 +60,7 @@ public final class RequestTally {
   }
 
   /** Records the completion of a request that was passed to {@link #made}. */
-  public void ended(Operation kind, long dueNs, boolean succeeded, long responseNs) {
+  void ended(Operation kind, long dueNs, boolean succeeded, long responseNs) {
     count(
         criterion -> criterion.concerns(kind) && !(succeeded && criterion.ofEvents()),
         dueNs,
@@ -69,7 +69,7 @@ public final class RequestTally {
   }
 
   /** Records which operation was chosen for a scheduled request. */
-  public void made(Operation kind, long dueNs) {
+  void made(Operation kind, long dueNs) {
     int slot = slot(dueNs);
     for (int i = 0; i < criteria.size() && slot < due.length(); i++) {
       if (!criteria.get(i).concerns(kind)) {
@@ -79,12 +79,12 @@ public final class RequestTally {
   }
 
   /** Records that all watchers received a write's event. */
-  public void watched(long dueNs, long latencyNs) {
+  void watched(long dueNs, long latencyNs) {
     count(Criterion::ofEvents, dueNs, true, latencyNs);
   }
 
   /** All counts, for a tally of the same criteria and length to {@link #add}. */
-  public ByteBuffer counts() {
+  ByteBuffer counts() {
     ByteBuffer out = ByteBuffer.allocate(all().size() * due.length() * Integer.BYTES);
     all()
         .forEach(
@@ -93,7 +93,7 @@ public final class RequestTally {
   }
 
   /** Adds the {@link #counts} of another tally. */
-  public void add(ByteBuffer more) {
+  void add(ByteBuffer more) {
     all()
         .forEach(
             counts ->
@@ -127,7 +127,7 @@ public final class RequestTally {
   }
 
   /** Returns the lateness of a running load, over the requests whose latency limit has expired. */
-  public List<Lateness> lateness(long nowNs) {
+  List<Lateness> lateness(long nowNs) {
     return criteria.stream().map(criterion -> lateness(criterion, nowNs, false)).toList();
   }
 
@@ -137,7 +137,7 @@ public final class RequestTally {
    *
    * @param stoppedNs a time at which the load was still running
    */
-  public List<Lateness> finalLateness(long stoppedNs) {
+  List<Lateness> finalLateness(long stoppedNs) {
     return criteria.stream().map(criterion -> lateness(criterion, stoppedNs, true)).toList();
   }
 
@@ -179,7 +179,7 @@ public final class RequestTally {
   }
 
   /** Returns how long most requests have been missing some criterion; zero if they are not. */
-  public Duration overloadedFor(long nowNs) {
+  Duration overloadedFor(long nowNs) {
     long longest = 0;
     for (int i = 0; i < criteria.size(); i++) {
       longest = Math.max(longest, mostlyLate(criteria.get(i), i, nowNs));

@@ -17,7 +17,7 @@ public class TallyWatch implements LoadWatch {
     this.tally = new RequestTally(criteria, longest);
   }
 
-  public RequestTally tally() {
+  RequestTally tally() {
     return tally;
   }
 

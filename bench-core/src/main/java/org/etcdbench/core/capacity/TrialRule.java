@@ -10,9 +10,9 @@ import org.etcdbench.core.result.TrialVerdict;
  * Ends a trial as soon as its outcome is clear. An excessive rate ends within seconds, which limits
  * the harm to the cluster.
  */
-public final class TrialRule {
+final class TrialRule {
   /** If most requests are late for this long, the cluster is overloaded, not just stalled. */
-  public static final Duration OVERLOAD = Duration.ofSeconds(5);
+  static final Duration OVERLOAD = Duration.ofSeconds(5);
 
   /** Shorter trials can miss even frequent stalls. */
   private static final Duration SHORTEST = Duration.ofSeconds(10);
@@ -29,7 +29,7 @@ public final class TrialRule {
    *
    * @param atLeast the minimum duration to pass
    */
-  public TrialRule(Duration atLeast) {
+  TrialRule(Duration atLeast) {
     this.atLeast = atLeast.compareTo(SHORTEST) < 0 ? SHORTEST : atLeast;
     this.nextCheckNs = CHECK_INTERVAL.toNanos();
     this.nextVerdictNs = SHORTEST.toNanos();
@@ -40,10 +40,10 @@ public final class TrialRule {
    *
    * @param overloaded whether the cluster could not keep up
    */
-  public record Decision(TrialVerdict verdict, boolean overloaded) {}
+  record Decision(TrialVerdict verdict, boolean overloaded) {}
 
   /** Returns the decision; empty if the trial must continue or no check is due. */
-  public Optional<Decision> decide(RequestTally tally, long nowNs) {
+  Optional<Decision> decide(RequestTally tally, long nowNs) {
     if (nowNs < nextCheckNs) {
       return Optional.empty();
     }
@@ -78,7 +78,7 @@ public final class TrialRule {
   }
 
   /** Returns the combined verdict, given the lateness for each criterion. */
-  public static TrialVerdict verdict(List<Criterion> criteria, List<Lateness> seen) {
+  static TrialVerdict verdict(List<Criterion> criteria, List<Lateness> seen) {
     return TrialVerdict.all(
         IntStream.range(0, criteria.size())
             .mapToObj(i -> seen.get(i).verdict(criteria.get(i)))

@@ -20,10 +20,10 @@ import org.etcdbench.core.result.StepEffect.Figure;
  * Decides which figures of one operation are caused by a step, by comparing them with the
  * undisturbed periods of the same run. {@code AttributionSimulationTest} checks its error rates.
  */
-public final class Attribution {
+final class Attribution {
 
   /** A delay must start within this time after a step has completed. */
-  public static final Duration WINDOW = Duration.ofSeconds(5);
+  static final Duration WINDOW = Duration.ofSeconds(5);
 
   /**
    * Stalls have heavy tails: the next one often exceeds the longest so far, but seldom threefold.
@@ -67,7 +67,7 @@ public final class Attribution {
    * @param undisturbed the periods in which no step was in effect
    * @param pausesNs the start and end of each pause of the generator; they do not overlap
    */
-  public Attribution(
+  Attribution(
       RequestLog log, long endNs, List<Span> undisturbed, NavigableMap<Long, Long> pausesNs) {
     this.log = log;
     this.symptoms = new Symptoms(log, endNs);
@@ -83,7 +83,7 @@ public final class Attribution {
    *
    * @param affected the member whose median latency is checked; empty for all members together
    */
-  public Optional<StepEffect> of(Span window, long untilNs, String affected) {
+  Optional<StepEffect> of(Span window, long untilNs, String affected) {
     if (usual.lengthNs() < MIN_UNDISTURBED_NS) {
       return Optional.empty();
     }

@@ -84,7 +84,7 @@ public final class AuditedKeys {
    *
    * @throws ClusterException if no member could be read
    */
-  public static void check(
+  static void check(
       Scenario audited, Cluster cluster, List<Endpoint> members, WriteLedger ledger, Time time)
       throws ClusterException, InterruptedException {
     List<String> failures = new ArrayList<>();

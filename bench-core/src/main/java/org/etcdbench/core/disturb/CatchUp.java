@@ -9,7 +9,7 @@ import java.util.OptionalLong;
  * Detects when a new member has caught up. etcd allows promotion once a learner reaches 90% of the
  * leader's log index, which can be much earlier. Times are in nanoseconds from any fixed origin.
  */
-public final class CatchUp {
+final class CatchUp {
   /** {@code readyPercent} in etcd's {@code server.go}. */
   static final double READY = 0.9;
 
@@ -28,7 +28,7 @@ public final class CatchUp {
   private OptionalLong caughtUpNs = OptionalLong.empty();
 
   /** Records the leader's commit index. */
-  public void leader(long atNs, long index) {
+  void leader(long atNs, long index) {
     leader.addLast(new Leader(atNs, index));
     while (leader.size() > 1 && leader.getFirst().atNs() < atNs - 2 * MAX_BEHIND.toNanos()) {
       leader.removeFirst();
@@ -36,7 +36,7 @@ public final class CatchUp {
   }
 
   /** Records the new member's raft index and applied index. */
-  public void learner(long atNs, long index, long applied) {
+  void learner(long atNs, long index, long applied) {
     if (leader.isEmpty()) {
       return;
     }
@@ -63,12 +63,12 @@ public final class CatchUp {
   }
 
   /** Returns when the learner became eligible for promotion; empty if it is not yet. */
-  public OptionalLong promotableNs() {
+  OptionalLong promotableNs() {
     return promotableNs;
   }
 
   /** Returns when the lag settled at one second or less; empty if it has not. */
-  public OptionalLong caughtUpNs() {
+  OptionalLong caughtUpNs() {
     return caughtUpNs;
   }
 }

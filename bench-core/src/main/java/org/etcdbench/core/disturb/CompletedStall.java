@@ -7,4 +7,4 @@ import java.time.Duration;
  *
  * @param leader whether the member was the leader when the stall began
  */
-public record CompletedStall(Duration length, boolean leader) {}
+record CompletedStall(Duration length, boolean leader) {}

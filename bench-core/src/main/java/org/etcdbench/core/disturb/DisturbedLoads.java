@@ -45,7 +45,7 @@ import org.etcdbench.core.workers.Team;
  * All loads of a plan at once, on a cluster that changes. They can be stopped and started again,
  * and still make one result.
  */
-public final class DisturbedLoads implements AutoCloseable {
+final class DisturbedLoads implements AutoCloseable {
 
   private final Plan plan;
   private final Session session;
@@ -102,7 +102,7 @@ public final class DisturbedLoads implements AutoCloseable {
   }
 
   /** Connects to the given members and starts all loads. */
-  public void begin(List<Endpoint> members) throws ClusterException, InterruptedException {
+  void begin(List<Endpoint> members) throws ClusterException, InterruptedException {
     begins++;
     try {
       for (Scenario scenario : plan.scenarios()) {
@@ -144,7 +144,7 @@ public final class DisturbedLoads implements AutoCloseable {
   }
 
   /** Whether each load of the plan has had a successful response since a clock reading. */
-  public boolean succeededSince(long sinceNs) {
+  boolean succeededSince(long sinceNs) {
     return running.stream().allMatch(load -> load.audited() || load.succeededSince(sinceNs));
   }
 
@@ -153,7 +153,7 @@ public final class DisturbedLoads implements AutoCloseable {
    *
    * @param down members whose pending requests fail now instead of at their timeout
    */
-  public void end(List<String> down) throws InterruptedException {
+  void end(List<String> down) throws InterruptedException {
     stopSending();
     running.forEach(load -> load.load().disconnect(down));
     while (!running.isEmpty()) {
@@ -245,18 +245,18 @@ public final class DisturbedLoads implements AutoCloseable {
   }
 
   /** Whether a guard has stopped the loads, or a worker is lost. */
-  public boolean stopped() {
+  boolean stopped() {
     return monitor.trouble().isPresent() || session.crew().flatMap(Crew::lost).isPresent();
   }
 
   /** Marks a time without load, so that it does not count as an outage. */
-  public void paused(long fromNs, long toNs) {
+  void paused(long fromNs, long toNs) {
     pausedNs += toNs - fromNs;
     logs.values().forEach(log -> log.paused(fromNs - originNs, toNs - originNs));
   }
 
   /** The probe's reads that stand in for the load during its pauses. */
-  public PauseReads pauseReads() {
+  PauseReads pauseReads() {
     return pauseReads;
   }
 
@@ -285,7 +285,7 @@ public final class DisturbedLoads implements AutoCloseable {
   }
 
   /** The requests of each kind. */
-  public Map<RequestKind, RequestLog> logs() {
+  Map<RequestKind, RequestLog> logs() {
     return logs;
   }
 

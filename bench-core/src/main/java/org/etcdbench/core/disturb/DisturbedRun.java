@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * Runs all loads of a plan on one cluster while it changes, and then audits the writes. What was
  * measured is kept after a failure or an interruption.
  */
-public final class DisturbedRun {
+final class DisturbedRun {
 
   private final Plan plan;
   private final Session session;
@@ -73,7 +73,7 @@ public final class DisturbedRun {
    *
    * @param originNs the clock reading at which the load started
    */
-  public record Stage(
+  record Stage(
       Cluster cluster,
       GuardMonitor monitor,
       MemberTimeline timeline,
@@ -86,12 +86,12 @@ public final class DisturbedRun {
    * @param run the repetition number, starting at 1
    * @param ordinal the position among the runs on all databases, starting at 1
    */
-  public record Turn(int run, int ordinal) {
+  record Turn(int run, int ordinal) {
     public static final Turn ONLY = new Turn(1, 1);
   }
 
   /** The source of cluster changes: a script or an operator. */
-  public interface Changes {
+  interface Changes {
     /** Warms up custom code on other members. An existing cluster has none. */
     default void warmUpCode(Plan plan) throws ClusterException, InterruptedException {}
 
@@ -132,8 +132,7 @@ public final class DisturbedRun {
     StepImpacts steps(Stage stage, long endNs);
   }
 
-  public DisturbedRun(
-      Plan plan, Session session, DisturbListener listener, Changes changes, Turn turn) {
+  DisturbedRun(Plan plan, Session session, DisturbListener listener, Changes changes, Turn turn) {
     this.turn = turn;
     this.storage = changes.kind().storageRuns(List::of);
     this.plan = plan;
@@ -144,7 +143,7 @@ public final class DisturbedRun {
   }
 
   /** Opens a cluster with the given name and measures it. */
-  public Benchmark.End run(String name) {
+  Benchmark.End run(String name) {
     Instant startedAt = time.now();
     String failure = null;
     try {

@@ -22,19 +22,19 @@ import org.etcdbench.core.scenario.Scenario;
 import org.jspecify.annotations.Nullable;
 
 /** Combines the runs of one script into one result. */
-public final class DisturbedRuns {
+final class DisturbedRuns {
 
   private final DisturbPlan disturb;
   private final Session session;
   private final List<Benchmark.End> ends = new ArrayList<>();
 
-  public DisturbedRuns(DisturbPlan disturb, Session session) {
+  DisturbedRuns(DisturbPlan disturb, Session session) {
     this.disturb = disturb;
     this.session = session;
   }
 
   /** Adds a run, and saves the result so far in case the process is killed later. */
-  public void add(Benchmark.End end) {
+  void add(Benchmark.End end) {
     ends.add(end);
     List<ScenarioResult> rows = end.result().scenarios();
     if (end.result().status() == Status.COMPLETE && !rows.isEmpty()) {
@@ -49,7 +49,7 @@ public final class DisturbedRuns {
    *
    * @param last how the last run of any compared configuration ended
    */
-  public Benchmark.End end(Status last) {
+  Benchmark.End end(Status last) {
     long complete = ends.stream().filter(end -> end.result().status() == Status.COMPLETE).count();
     return new Benchmark.End(
         result(

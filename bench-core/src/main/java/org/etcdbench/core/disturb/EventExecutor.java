@@ -28,7 +28,7 @@ import org.etcdbench.core.util.Units;
 import org.jspecify.annotations.Nullable;
 
 /** Applies events to a cluster at their scheduled times, retrying refused membership changes. */
-public final class EventExecutor {
+final class EventExecutor {
   /** Matches kubeadm's timeout for promoting a member. */
   private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(2);
 
@@ -69,7 +69,7 @@ public final class EventExecutor {
    * @param binaries etcd binaries by version
    * @param originNs when the load started
    */
-  public EventExecutor(
+  EventExecutor(
       Time time,
       Cluster cluster,
       MemberTimeline timeline,
@@ -91,7 +91,7 @@ public final class EventExecutor {
    * Waits until the event is due, then applies it. An event that is interrupted after it began
    * still returns its step, with the thread's interrupt flag set.
    */
-  public StepRecord execute(DisturbEvent event) throws InterruptedException {
+  StepRecord execute(DisturbEvent event) throws InterruptedException {
     long fromNs = time.nanoTime();
     joined = null;
     work = null;

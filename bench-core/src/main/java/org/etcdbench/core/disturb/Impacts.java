@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param test see {@link RequestImpact#test}
  */
-public record Impacts(Operation operation, RequestLog log, @Nullable String test) {
+record Impacts(Operation operation, RequestLog log, @Nullable String test) {
   /** Recovery requires this many consecutive seconds of normal latency. */
   static final int STEADY_SECONDS = 5;
 
@@ -63,8 +63,7 @@ public record Impacts(Operation operation, RequestLog log, @Nullable String test
    *
    * @param affected the member whose latency must recover; empty for all members together
    */
-  public RequestImpact of(
-      Span baseline, long calmFromNs, long atNs, long untilNs, String affected) {
+  RequestImpact of(Span baseline, long calmFromNs, long atNs, long untilNs, String affected) {
     long[] before = responses(calmFromNs, atNs);
     Impacts recovering = only(affected);
     long usualNs = recovering.usualNs(baseline, calmFromNs, atNs);
@@ -128,12 +127,12 @@ public record Impacts(Operation operation, RequestLog log, @Nullable String test
   }
 
   /** The impacts on the clients of one member, or of all for an empty name. */
-  public Impacts only(String member) {
+  Impacts only(String member) {
     return member.isEmpty() ? this : new Impacts(operation, log.only(member), test);
   }
 
   /** The requests that were due in a period. */
-  public StorageRun.Requests requests(Span period) {
+  StorageRun.Requests requests(Span period) {
     long[] ascending = responses(period.fromNs(), period.toNs());
     long[] failed = {0};
     log.read(
@@ -153,7 +152,7 @@ public record Impacts(Operation operation, RequestLog log, @Nullable String test
    * The longest time in a period without a success on a member, or on any member for an empty name.
    * Empty if the member had no clients.
    */
-  public Optional<Span> longestGap(String member, Span period) {
+  Optional<Span> longestGap(String member, Span period) {
     return !member.isEmpty() && log.failures(member, period.fromNs(), period.toNs())[1] == 0
         ? Optional.empty()
         : Optional.of(longestGap(member, period.fromNs(), period.toNs()));

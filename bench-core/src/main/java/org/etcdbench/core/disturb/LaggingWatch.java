@@ -26,8 +26,7 @@ import org.etcdbench.core.util.Units;
  * @param remainingRevisions see {@link WatchLag#remainingRevisions}
  * @param openedAt on the clock of the member's metrics
  */
-public record LaggingWatch(
-    String member, long revisions, long remainingRevisions, Instant openedAt) {
+record LaggingWatch(String member, long revisions, long remainingRevisions, Instant openedAt) {
   /** A watch never catches up if the writes outpace it. */
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
@@ -43,17 +42,17 @@ public record LaggingWatch(
   private static final Duration WRITE = Duration.ofNanos(250_000);
 
   /** Returns the keys to prefill, so that the members have this many revisions. */
-  public static KeySet backlog(long revisions) {
+  static KeySet backlog(long revisions) {
     return KeySet.of("/backlog/", DIGITS, VALUE_BYTES, revisions).asBacklog();
   }
 
   /** About how long it takes to write a backlog that is not cached. */
-  public static Duration expectedWrite(long revisions) {
+  static Duration expectedWrite(long revisions) {
     return WRITE.multipliedBy(revisions);
   }
 
   /** About how long a watch takes to catch up. */
-  public static Duration expected(long revisions) {
+  static Duration expected(long revisions) {
     Duration meanPass = BETWEEN_PASSES.plus(READ.multipliedBy(revisions / 2));
     return Comparators.min(LIMIT, meanPass.multipliedBy(revisions / REVISIONS_PER_PASS));
   }

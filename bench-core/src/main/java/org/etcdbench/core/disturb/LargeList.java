@@ -22,9 +22,9 @@ import org.etcdbench.core.workload.Keys;
  * @param medianSeconds how long a list took
  * @param bytes of its responses
  */
-public record LargeList(double medianSeconds, long bytes) {
+record LargeList(double medianSeconds, long bytes) {
   /** How long the lists are repeated. */
-  public static final Duration LENGTH = Duration.ofSeconds(8);
+  static final Duration LENGTH = Duration.ofSeconds(8);
 
   static final int KEYS = 2849;
 
@@ -33,7 +33,7 @@ public record LargeList(double medianSeconds, long bytes) {
   private static final Duration PERIOD = Duration.ofMillis(500);
 
   /** Returns the keys to prefill for the list. */
-  public static KeySet keys() {
+  static KeySet keys() {
     return KeySet.of("/listed/", DIGITS, VALUE_BYTES, KEYS);
   }
 

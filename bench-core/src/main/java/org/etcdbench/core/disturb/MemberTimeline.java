@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Polls each member's status ten times per second. Each member has its own thread and connection,
  * so a hung member delays no other. Thread-safe.
  */
-public final class MemberTimeline implements AutoCloseable {
+final class MemberTimeline implements AutoCloseable {
   private static final Duration PERIOD = Duration.ofMillis(100);
 
   /** The time without a response after which a member is down; a busy one may miss a poll. */
@@ -233,7 +233,7 @@ public final class MemberTimeline implements AutoCloseable {
    *
    * @param asked the members to query for the member list
    */
-  public synchronized void followList(List<Endpoint> asked) {
+  synchronized void followList(List<Endpoint> asked) {
     roster = MemberRoster.start(asked, access, time, this::listed);
   }
 
@@ -285,7 +285,7 @@ public final class MemberTimeline implements AutoCloseable {
   }
 
   /** Those of the given members that vote and are not known to be down. */
-  public synchronized List<Endpoint> liveVoters(List<Endpoint> among) {
+  synchronized List<Endpoint> liveVoters(List<Endpoint> among) {
     List<String> learners = learners();
     return among.stream()
         .filter(one -> !learners.contains(one.member()))
@@ -298,7 +298,7 @@ public final class MemberTimeline implements AutoCloseable {
   }
 
   /** Waits until each member has responded again or is known to be down. */
-  public void awaitCurrent() throws InterruptedException {
+  void awaitCurrent() throws InterruptedException {
     long sinceNs = time.nanoTime();
     while (!knownSince(sinceNs) && time.nanoTime() - sinceNs < 2 * SILENT_NS) {
       time.sleep(PERIOD);
@@ -319,7 +319,7 @@ public final class MemberTimeline implements AutoCloseable {
   }
 
   /** The members that are down, or all members if the others have no quorum. */
-  public synchronized List<String> unavailable() {
+  synchronized List<String> unavailable() {
     List<String> learners = learners();
     long votersDown = down().stream().filter(name -> !learners.contains(name)).count();
     boolean quorum = 2 * votersDown < voters();
@@ -365,7 +365,7 @@ public final class MemberTimeline implements AutoCloseable {
   }
 
   /** How far a new member has caught up; empty if it was never followed. */
-  public synchronized Optional<Joining> joining(String member) {
+  synchronized Optional<Joining> joining(String member) {
     return Optional.ofNullable(catchUps.get(member))
         .map(
             catchUp ->
@@ -380,10 +380,10 @@ public final class MemberTimeline implements AutoCloseable {
    * @param promotableNs when it became eligible for promotion; null if not yet
    * @param caughtUpNs when it caught up; null if not yet
    */
-  public record Joining(@Nullable Long promotableNs, @Nullable Long caughtUpNs) {}
+  record Joining(@Nullable Long promotableNs, @Nullable Long caughtUpNs) {}
 
   /** Returns the changes observed so far, in order of detection. */
-  public synchronized List<SeenChange> seen() {
+  synchronized List<SeenChange> seen() {
     return List.copyOf(seen);
   }
 

@@ -15,7 +15,7 @@ import org.etcdbench.core.result.derived.RequestKind;
  * Groups observed changes into steps. A change is seen after its cause, such as a new leader after
  * the election, so a step starts with the outage that led to it.
  */
-public final class ObservedSteps {
+final class ObservedSteps {
   /** Changes that follow each other within this time form one step. */
   private static final long TOGETHER_NS = Duration.ofSeconds(2).toNanos();
 
@@ -33,8 +33,7 @@ public final class ObservedSteps {
   private ObservedSteps() {}
 
   /** The steps before the end of the load. The changes may be in any order. */
-  public static StepImpacts of(
-      List<SeenChange> changes, Map<RequestKind, RequestLog> logs, long endNs) {
+  static StepImpacts of(List<SeenChange> changes, Map<RequestKind, RequestLog> logs, long endNs) {
     List<StepRecord> steps = new ArrayList<>();
     for (SeenChange change :
         changes.stream().sorted(Comparator.comparingDouble(SeenChange::atSeconds)).toList()) {

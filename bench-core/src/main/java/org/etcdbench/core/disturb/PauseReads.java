@@ -18,7 +18,7 @@ import org.etcdbench.core.util.Units;
  * The probe's reads while an observation's load was paused, and the slow ones that caused each
  * pause. They are the only evidence of what clients saw in that time.
  */
-public final class PauseReads {
+final class PauseReads {
   private final long originNs;
   private final NavigableMap<Long, Long> latenciesNs = new TreeMap<>();
 
@@ -36,7 +36,7 @@ public final class PauseReads {
    *
    * @param readsNs each latency, by the clock reading when its read was sent
    */
-  public void add(Map<Long, Long> readsNs, Duration above) {
+  void add(Map<Long, Long> readsNs, Duration above) {
     readsNs.forEach(
         (sentNs, tookNs) -> {
           if (tookNs > above.toNanos()) {

@@ -10,7 +10,7 @@ import org.etcdbench.core.time.Time;
 import org.etcdbench.core.util.Units;
 
 /** Stalls members' disks, and records how long each stall was held. Not thread-safe. */
-public final class Stalls {
+final class Stalls {
   private final Time time;
   private final long originNs;
   private final DisturbListener listener;
@@ -24,7 +24,7 @@ public final class Stalls {
    *
    * @param originNs when the load started
    */
-  public Stalls(Time time, long originNs, DisturbListener listener) {
+  Stalls(Time time, long originNs, DisturbListener listener) {
     this.time = time;
     this.originNs = originNs;
     this.listener = listener;
@@ -55,7 +55,7 @@ public final class Stalls {
     listener.stallStarted((beganNs.getAsLong() - originNs) / Units.NS_PER_S, what);
   }
 
-  public List<CompletedStall> completed() {
+  List<CompletedStall> completed() {
     return List.copyOf(completed);
   }
 }

@@ -26,8 +26,7 @@ import org.etcdbench.core.result.derived.RequestKind;
  * @param endNs when the load ended
  * @param lead how long before its recorded time a step may really have started
  */
-public record StepImpacts(
-    List<StepRecord> steps, List<SeenChange> seen, long endNs, Duration lead) {
+record StepImpacts(List<StepRecord> steps, List<SeenChange> seen, long endNs, Duration lead) {
 
   /** Connections and members' caches are cold at first. */
   private static final Duration SETTLE = Duration.ofSeconds(3);

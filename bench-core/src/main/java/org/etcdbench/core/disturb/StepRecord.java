@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param work null if the step failed, or its cost does not depend on the data
  * @param watch null unless the step is a lagging watch
  */
-public record StepRecord(
+record StepRecord(
     String event,
     String what,
     @Nullable String failure,
@@ -37,7 +37,7 @@ public record StepRecord(
    * @param seconds see {@link StorageRun.Phase#workSeconds}; null if it is the whole step
    * @param bytes see {@link StorageRun.Phase#bytes}
    */
-  public record Work(
+  record Work(
       StorageRun.Kind kind, String member, @Nullable Double seconds, @Nullable Long bytes) {}
 
   /** The member whose median latency shows the step's effect; empty for all members. */
@@ -46,7 +46,7 @@ public record StepRecord(
   }
 
   /** Completes the step with its client impact and the changes observed during it. */
-  public DisturbStep with(List<RequestImpact> impacts, List<SeenChange> seen) {
+  DisturbStep with(List<RequestImpact> impacts, List<SeenChange> seen) {
     return new DisturbStep(
         event,
         what,

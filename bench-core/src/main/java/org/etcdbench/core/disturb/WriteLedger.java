@@ -12,7 +12,7 @@ import org.etcdbench.core.scenario.Outcome;
  * Tracks the outcomes of numbered writes, each to its own key, and compares them with the keys
  * found afterwards. Thread-safe.
  */
-public final class WriteLedger {
+final class WriteLedger {
   private static final int MAX_EXAMPLES = 10;
 
   private final BitSet acknowledged = new BitSet();
@@ -23,7 +23,7 @@ public final class WriteLedger {
   private final List<String> examples = new ArrayList<>();
   private final List<String> asked = new ArrayList<>();
 
-  public synchronized void ended(int number, Outcome outcome) {
+  synchronized void ended(int number, Outcome outcome) {
     if (outcome == Outcome.OK) {
       acknowledged.set(number);
     } else if (outcome.mayBeApplied()) {
@@ -38,7 +38,7 @@ public final class WriteLedger {
    *
    * @param present the numbers of the writes found with the correct value
    */
-  public synchronized void found(String member, BitSet present) {
+  synchronized void found(String member, BitSet present) {
     asked.add(member);
     BitSet missing = (BitSet) acknowledged.clone();
     missing.andNot(present);
@@ -57,7 +57,7 @@ public final class WriteLedger {
         .forEach(number -> examples.add(before + number + behind));
   }
 
-  public synchronized WriteAudit audit() {
+  synchronized WriteAudit audit() {
     return new WriteAudit(
         acknowledged.cardinality(),
         unknown,

@@ -3,7 +3,7 @@ package org.etcdbench.core.driver;
 import org.etcdbench.cluster.grpc.Endpoint;
 
 /** A connection could not be established; the message names the endpoint and the reason. */
-public final class ConnectFailedException extends Exception {
+final class ConnectFailedException extends Exception {
   private static final long serialVersionUID = 1L;
 
   ConnectFailedException(Endpoint endpoint, String reason) {

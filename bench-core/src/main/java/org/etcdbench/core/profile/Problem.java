@@ -9,8 +9,8 @@ import java.util.Objects;
  *     conns=0}
  * @param what a one-line description
  */
-public record Problem(String where, String what) {
-  public Problem {
+record Problem(String where, String what) {
+  Problem {
     Objects.requireNonNull(where, "where is null");
     Objects.requireNonNull(what, "what is null");
   }

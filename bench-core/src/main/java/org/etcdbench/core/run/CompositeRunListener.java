@@ -6,10 +6,10 @@ import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.scenario.Scenario;
 
 /** Forwards each event to two listeners, in order. */
-public final class CompositeRunListener extends ForwardingListener {
+final class CompositeRunListener extends ForwardingListener {
   private final RunListener second;
 
-  public CompositeRunListener(RunListener first, RunListener second) {
+  CompositeRunListener(RunListener first, RunListener second) {
     super(first);
     this.second = second;
   }

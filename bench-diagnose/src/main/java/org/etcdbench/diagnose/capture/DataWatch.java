@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Watches writes through one member until closed. Does not request previous values, which would
  * cost the member extra reads. Thread-safe.
  */
-public final class DataWatch implements AutoCloseable {
+final class DataWatch implements AutoCloseable {
   private static final String ENDED = "the member closed the watch";
 
   /** The protobuf field number of {@code fragment}, which jetcd does not define. */
@@ -142,21 +142,21 @@ public final class DataWatch implements AutoCloseable {
     return established;
   }
 
-  public synchronized long bytes() {
+  synchronized long bytes() {
     return bytes;
   }
 
-  public synchronized long answers() {
+  synchronized long answers() {
     return answers;
   }
 
   /** Returns the number of revisions seen. Keys written in one transaction share a revision. */
-  public synchronized long revisions() {
+  synchronized long revisions() {
     return revisions;
   }
 
   /** Returns why the watch ended; empty while it is active. */
-  public synchronized Optional<String> ended() {
+  synchronized Optional<String> ended() {
     return Optional.ofNullable(ended);
   }
 

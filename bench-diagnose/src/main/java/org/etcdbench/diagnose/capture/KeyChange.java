@@ -6,10 +6,10 @@ package org.etcdbench.diagnose.capture;
  * @param valueBytes the size of the new value; 0 for a deletion
  * @param leased whether the key is attached to a lease; false for a deletion
  */
-public record KeyChange(Kind kind, int valueBytes, boolean leased) {
+record KeyChange(Kind kind, int valueBytes, boolean leased) {
 
   /** The type of change. */
-  public enum Kind {
+  enum Kind {
     /** A new key was written. */
     CREATED,
     /** An existing key was overwritten, possibly with the same value. */

@@ -20,7 +20,7 @@ import org.etcdbench.core.time.Time;
  * Read-only access to the keys that the user may read on one member. Reads are serializable, so
  * they put no load on other members. Not thread-safe.
  */
-public final class MemberData implements AutoCloseable {
+final class MemberData implements AutoCloseable {
   private static final Duration WATCH_TIMEOUT = MemberLink.ASKED;
 
   private final Endpoint endpoint;
@@ -46,7 +46,7 @@ public final class MemberData implements AutoCloseable {
    * @throws NotPermittedException if no key is readable
    * @throws ClusterException if the member does not respond or rejects the login
    */
-  public static MemberData open(Endpoint member, Access access, Time time)
+  static MemberData open(Endpoint member, Access access, Time time)
       throws ClusterException, InterruptedException {
     GrpcControlPlane control = new GrpcControlPlane(List.of(member), access, time);
     boolean open = false;
@@ -83,7 +83,7 @@ public final class MemberData implements AutoCloseable {
   }
 
   /** Whether the user may read all keys. Unreadable keys are skipped. */
-  public boolean whole() {
+  boolean whole() {
     return readable.equals(List.of(KeySpan.ALL));
   }
 
@@ -92,7 +92,7 @@ public final class MemberData implements AutoCloseable {
    *
    * @return the number of revisions read from: one, unless a compaction intervened
    */
-  public int readKeys(Consumer<byte[]> reader) throws ClusterException, InterruptedException {
+  int readKeys(Consumer<byte[]> reader) throws ClusterException, InterruptedException {
     KeyListing listing =
         new KeyListing(
             (span, revision, maxKeys) ->
@@ -106,7 +106,7 @@ public final class MemberData implements AutoCloseable {
   }
 
   /** Fetches the values concurrently and returns their sizes in bytes, skipping deleted keys. */
-  public List<Integer> valueSizes(List<byte[]> keys) throws ClusterException, InterruptedException {
+  List<Integer> valueSizes(List<byte[]> keys) throws ClusterException, InterruptedException {
     return member.ask("read values", channel -> Ranges.valueSizes(channel, keys));
   }
 
@@ -116,7 +116,7 @@ public final class MemberData implements AutoCloseable {
    * @param listener receives each key and its change; must not block
    * @throws ClusterException if the member rejects the watch, as a learner does
    */
-  public DataWatch watch(BiConsumer<byte[], KeyChange> listener)
+  DataWatch watch(BiConsumer<byte[], KeyChange> listener)
       throws ClusterException, InterruptedException {
     String what = "watch for writes";
     DataWatch watch =

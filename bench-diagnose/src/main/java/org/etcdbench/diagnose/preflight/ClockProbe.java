@@ -18,20 +18,20 @@ import org.etcdbench.core.time.Time;
  * Measures a member's clock offset from the HTTP {@code Date} header. The header has whole seconds
  * only, but each response bounds the offset, and responses near a second boundary bound it tightly.
  */
-public final class ClockProbe {
+final class ClockProbe {
   private static final Duration SPAN = Duration.ofMillis(1_100);
   private static final Duration PAUSE = Duration.ofMillis(15);
 
   private final HttpClient client;
   private final Time time;
 
-  public ClockProbe(HttpClient client, Time time) {
+  ClockProbe(HttpClient client, Time time) {
     this.client = client;
     this.time = time;
   }
 
   /** Bounds on how far a member's clock is ahead of the local clock; negative if it is behind. */
-  public record Offset(Duration atLeast, Duration atMost) {
+  record Offset(Duration atLeast, Duration atMost) {
     /** The middle of the bounds. */
     public Duration middle() {
       return atLeast.plus(atMost).dividedBy(2);
@@ -55,7 +55,7 @@ public final class ClockProbe {
    *
    * @throws IOException if there is no dated response, or a clock was adjusted meanwhile
    */
-  public Offset measure(URI url) throws IOException, InterruptedException {
+  Offset measure(URI url) throws IOException, InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(url.resolve("/version")).timeout(MemberLink.ASKED).GET().build();
     Offset offset = ask(request);

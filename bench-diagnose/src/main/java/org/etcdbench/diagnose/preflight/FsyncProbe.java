@@ -17,21 +17,21 @@ import org.etcdbench.core.time.Time;
  * fio --rw=write --ioengine=sync --fdatasync=1 --size=22m --bs=2300}, so the same limit applies.
  * Preallocates the file, as fio and etcd's WAL do.
  */
-public final class FsyncProbe {
+final class FsyncProbe {
   /** The size of each write, about that of a WAL entry. */
-  public static final int WRITE_BYTES = 2300;
+  static final int WRITE_BYTES = 2300;
 
   /** The total number of bytes to write. */
-  public static final int FILE_BYTES = 22 << 20;
+  static final int FILE_BYTES = 22 << 20;
 
   /** The maximum duration of the probe. */
-  public static final Duration LIMIT = Duration.ofSeconds(30);
+  static final Duration LIMIT = Duration.ofSeconds(30);
 
   private static final long ALLOCATE_LIMIT_SECONDS = 30;
 
   private final Time time;
 
-  public FsyncProbe(Time time) {
+  FsyncProbe(Time time) {
     this.time = time;
   }
 
@@ -41,14 +41,14 @@ public final class FsyncProbe {
    * @param fileSystem the file system type
    * @param writes the number of synced writes, at least 1
    */
-  public record Finding(String fileSystem, int writes, long p50Ns, long p99Ns, long maxNs) {}
+  record Finding(String fileSystem, int writes, long p50Ns, long p99Ns, long maxNs) {}
 
   /**
    * Writes a file in this directory, syncing each write, and deletes it.
    *
    * @throws IOException if the directory cannot be written to
    */
-  public Finding measure(Path directory) throws IOException, InterruptedException {
+  Finding measure(Path directory) throws IOException, InterruptedException {
     if (!Files.isDirectory(directory)) {
       throw new IOException(directory + " is not a directory");
     }

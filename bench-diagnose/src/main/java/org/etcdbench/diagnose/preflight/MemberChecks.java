@@ -17,12 +17,12 @@ import org.etcdbench.core.time.Time;
 import org.etcdbench.core.util.Units;
 
 /** Checks a member's round-trip time and clock offset. */
-public final class MemberChecks {
+final class MemberChecks {
   /** A higher median round trip affects every result, so it warrants a warning. */
-  public static final long ROUND_TRIP_LIMIT_NS = 10_000_000;
+  static final long ROUND_TRIP_LIMIT_NS = 10_000_000;
 
   /** The clock drift above which etcd itself warns about a peer. */
-  public static final Duration CLOCK_LIMIT = Duration.ofSeconds(1);
+  static final Duration CLOCK_LIMIT = Duration.ofSeconds(1);
 
   /** The default of etcdctl's {@code --dial-timeout}. */
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(2);
@@ -31,13 +31,13 @@ public final class MemberChecks {
   private final ClockProbe clocks;
 
   /** Uses a driver and an HTTP client that are already configured to access the members. */
-  public MemberChecks(Driver driver, HttpClient client, Time time) {
+  MemberChecks(Driver driver, HttpClient client, Time time) {
     this.roundTrips = new RoundTripProbe(driver, time);
     this.clocks = new ClockProbe(client, time);
   }
 
   /** Checks the round-trip time of a minimal read. */
-  public Check roundTrip(Endpoint member) throws InterruptedException {
+  Check roundTrip(Endpoint member) throws InterruptedException {
     try {
       return roundTrip(member, roundTrips.measure(member));
     } catch (RoundTripProbe.NoResponseException e) {
@@ -73,7 +73,7 @@ public final class MemberChecks {
   }
 
   /** Checks the member's clock against the local clock. Takes just over a second. */
-  public Check clock(Endpoint member) throws InterruptedException {
+  Check clock(Endpoint member) throws InterruptedException {
     try {
       return clock(member, clocks.measure(member.uri()));
     } catch (ProtocolException e) {

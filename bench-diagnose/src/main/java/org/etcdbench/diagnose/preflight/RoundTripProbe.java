@@ -19,7 +19,7 @@ import org.etcdbench.core.workload.Request;
  * Measures the round trip of a member's cheapest request: sequential serializable reads of a
  * missing key, through the load's driver. This is an upper bound on network latency.
  */
-public final class RoundTripProbe {
+final class RoundTripProbe {
   /** The default request timeout of a run: a member that a run can use does not fail here. */
   static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -45,13 +45,13 @@ public final class RoundTripProbe {
   private final Driver driver;
   private final Time time;
 
-  public RoundTripProbe(Driver driver, Time time) {
+  RoundTripProbe(Driver driver, Time time) {
     this.driver = driver;
     this.time = time;
   }
 
   /** The median and 99th percentile of the round-trip time. */
-  public record Finding(long p50Ns, long p99Ns) {}
+  record Finding(long p50Ns, long p99Ns) {}
 
   /** The round trip, and how long the connection and its first request took. */
   record Measured(long connectNs, Finding roundTrip) {}

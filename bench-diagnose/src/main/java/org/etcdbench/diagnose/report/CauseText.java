@@ -17,16 +17,16 @@ import org.etcdbench.diagnose.log.result.SlowRequest;
 import org.etcdbench.report.util.Texts;
 
 /** The title, the evidence and the advice for a cause found in etcd's logs. */
-public record CauseText(LogCause cause, String title, String evidence, String advice) {
+record CauseText(LogCause cause, String title, String evidence, String advice) {
   private static final String METRICS =
       " To see the members' sync times and round trips, run: etcd-bench diagnose --endpoints URLS";
 
-  public static CauseText of(LogCause cause, LogAnalysis logs) {
+  static CauseText of(LogCause cause, LogAnalysis logs) {
     return new CauseText(
         cause, title(cause), evidence(cause, logs) + consequences(cause), advice(cause, logs));
   }
 
-  public static String count(long number, String noun) {
+  static String count(long number, String noun) {
     return Units.number(number) + " " + noun + (number == 1 ? "" : "s");
   }
 

@@ -20,15 +20,15 @@ import org.etcdbench.diagnose.rules.Signal;
 import org.etcdbench.diagnose.rules.Source;
 
 /** Turns the faults and the causes of slowness in logs into problems. */
-public final class LogProblems {
+final class LogProblems {
   /** The advice for an answer that is {@link #unexplained}. */
-  public static final String UNEXPLAINED_ADVICE =
+  static final String UNEXPLAINED_ADVICE =
       "Its cause is unknown, and the cluster may be unhealthy. Read the lines before it, and check the members: etcd-bench diagnose --endpoints URLS";
 
   private LogProblems() {}
 
   /** The problems, most serious first. */
-  public static List<Problem> of(LogAnalysis logs) {
+  static List<Problem> of(LogAnalysis logs) {
     List<Problem> faults = logs.faults().stream().map(fault -> of(fault, logs)).toList();
     List<Problem> causes =
         logs.causes().stream()
@@ -45,7 +45,7 @@ public final class LogProblems {
   }
 
   /** Names the first problem, and says "cause" only of what explains slowness. */
-  public static Optional<String> headline(LogAnalysis logs) {
+  static Optional<String> headline(LogAnalysis logs) {
     return of(logs).stream()
         .filter(one -> one.severity() != Severity.NOTE)
         .findFirst()
@@ -53,7 +53,7 @@ public final class LogProblems {
   }
 
   /** Quotes the most significant of these warnings, if it is not known to be harmless. */
-  public static Optional<String> unexplained(List<LogAnalysis.Warning> warnings) {
+  static Optional<String> unexplained(List<LogAnalysis.Warning> warnings) {
     return warnings.stream()
         .filter(LogAnalysis.Warning::significant)
         .findFirst()

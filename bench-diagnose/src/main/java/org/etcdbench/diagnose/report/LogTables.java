@@ -11,21 +11,21 @@ import org.etcdbench.diagnose.log.result.SlowRequest;
 import org.etcdbench.report.util.PlainTable;
 
 /** Builds the tables of a log analysis. */
-public final class LogTables {
+final class LogTables {
   private LogTables() {}
 
   /**
    * Ranks key prefixes and clients by total request time. Each table also includes the entry with
    * the most bytes.
    */
-  public static List<PlainTable> rankings(LogAnalysis logs, int rows) {
+  static List<PlainTable> rankings(LogAnalysis logs, int rows) {
     return withRows(
         groups("Slow requests by key prefix", "prefix", logs.requests().prefixes(), rows),
         groups("Slow requests by client", "client", logs.requests().clients(), rows));
   }
 
   /** The warnings and errors that belong to no recognized category. */
-  public static List<PlainTable> warnings(LogAnalysis logs, int rows) {
+  static List<PlainTable> warnings(LogAnalysis logs, int rows) {
     return withRows(
         new PlainTable(
             "Other warnings",
@@ -44,7 +44,7 @@ public final class LogTables {
   }
 
   /** The slowest requests, and the counts of each member. */
-  public static List<PlainTable> details(LogAnalysis logs) {
+  static List<PlainTable> details(LogAnalysis logs) {
     List<LogCount> kinds =
         Stream.of(LogCount.values()).filter(kind -> logs.count(kind) > 0).toList();
     return withRows(

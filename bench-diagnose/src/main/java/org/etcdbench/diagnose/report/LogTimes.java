@@ -8,26 +8,26 @@ import java.util.Locale;
 import org.etcdbench.core.util.Units;
 
 /** Formats the times of a log. */
-public final class LogTimes {
+final class LogTimes {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private LogTimes() {}
 
   /** A time in UTC, without the zone. */
-  public static String time(Instant at) {
+  static String time(Instant at) {
     return TIME.format(at);
   }
 
   /** A duration in milliseconds, seconds or minutes. */
-  public static String time(Duration time) {
+  static String time(Duration time) {
     return time.toMinutes() >= 10
         ? Units.number(time.toMinutes()) + " min"
         : Units.time(time.toNanos() / Units.NS_PER_MS);
   }
 
   /** Two times in UTC, without what the second shares with the first. */
-  public static String period(Instant from, Instant to) {
+  static String period(Instant from, Instant to) {
     String first = time(from);
     String last = time(to);
     int day = first.indexOf(' ') + 1;

@@ -18,7 +18,7 @@ import org.etcdbench.core.result.WorkerResults;
 import org.etcdbench.core.result.WorkerResults.Worker;
 
 /** Compares the workers' latencies and reports outliers. */
-public final class WorkerChecks {
+final class WorkerChecks {
   /** A worker is an outlier above this multiple of the other workers' median. */
   private static final double OUTLIER_FACTOR = 1.5;
 
@@ -28,7 +28,7 @@ public final class WorkerChecks {
   private WorkerChecks() {}
 
   /** Returns the findings for a row's runs; empty if no workers were used. */
-  public static List<Finding> of(List<RunResult> runs) {
+  static List<Finding> of(List<RunResult> runs) {
     List<WorkerResults> all = runs.stream().flatMap(run -> run.byWorker().stream()).toList();
     Map<Integer, Worker> workers = new TreeMap<>();
     all.forEach(run -> run.each().forEach(one -> workers.merge(one.number(), one, Worker::plus)));

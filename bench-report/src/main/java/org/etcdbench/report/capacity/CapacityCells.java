@@ -11,9 +11,9 @@ import org.etcdbench.core.util.Units;
 import org.etcdbench.report.util.Results;
 
 /** The text of a capacity search's tables, shared by all formats. */
-public final class CapacityCells {
+final class CapacityCells {
   /** The headings of the trial table, with text columns last. */
-  public static final List<String> HEADERS =
+  static final List<String> HEADERS =
       List.of(
           "rate/s",
           "median (ms)",
@@ -25,12 +25,12 @@ public final class CapacityCells {
           "why tried");
 
   /** The index of the first text column. */
-  public static final int FIRST_TEXT = 6;
+  static final int FIRST_TEXT = 6;
 
   private CapacityCells() {}
 
   /** The report title, with a warning if the members shared a machine. */
-  public static String title(BenchResult result) {
+  static String title(BenchResult result) {
     String version = result.environment().etcdVersion();
     String what =
         "etcd"
@@ -59,7 +59,7 @@ public final class CapacityCells {
         .orElse("on one shared machine");
   }
 
-  public static List<String> cells(CapacityTrial trial) {
+  static List<String> cells(CapacityTrial trial) {
     return List.of(
         Units.number(trial.perSec()),
         trial.p50().map(Units::ms).orElse("-"),
@@ -72,7 +72,7 @@ public final class CapacityCells {
   }
 
   /** The answer of a search, followed by its remarks. */
-  public static List<String> sentences(CapacityAnswer answer) {
+  static List<String> sentences(CapacityAnswer answer) {
     List<String> all = new ArrayList<>();
     all.add(answer.sentence());
     all.addAll(answer.remarks());
@@ -80,7 +80,7 @@ public final class CapacityCells {
   }
 
   /** The interval of the capacity, or a dash if no limit was found. */
-  public static String interval(CapacityAnswer answer) {
+  static String interval(CapacityAnswer answer) {
     return answer
         .estimate()
         .map(it -> Units.number(it.lowPerSec()) + " to " + Units.number(it.highPerSec()))
@@ -88,7 +88,7 @@ public final class CapacityCells {
   }
 
   /** The estimate, or the highest passing rate as a lower bound. */
-  public static String capacity(CapacityAnswer answer) {
+  static String capacity(CapacityAnswer answer) {
     return answer
         .capacityPerSec()
         .map(perSec -> (answer.estimate().isPresent() ? "" : ">= ") + Units.number(perSec))

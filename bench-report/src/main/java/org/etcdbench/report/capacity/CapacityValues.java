@@ -8,14 +8,14 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.util.Units;
 
 /** Names the value size for which a capacity holds. */
-public final class CapacityValues {
+final class CapacityValues {
   private CapacityValues() {}
 
   /**
    * Returns words such as {@code 4 KiB values}; empty if the test has no single setting for the
    * size, or its name already has it.
    */
-  public static Optional<String> of(Scenario test, String name) {
+  static Optional<String> of(Scenario test, String name) {
     if (test.custom() || ScenarioKey.VALUE_SIZE.of(test).isEmpty()) {
       return Optional.empty();
     }

@@ -11,9 +11,9 @@ import org.etcdbench.report.summary.ResultCommand;
  *
  * @param purpose a sentence that introduces the command
  */
-public record DecidingCheck(String purpose, ResultCommand command) {
+record DecidingCheck(String purpose, ResultCommand command) {
   /** Empty if none of these answers lacks evidence, or the result records no command. */
-  public static Optional<DecidingCheck> of(BenchResult result, List<CapacityAnswer> answers) {
+  static Optional<DecidingCheck> of(BenchResult result, List<CapacityAnswer> answers) {
     List<CapacityAnswer> undecided =
         answers.stream()
             .filter(one -> one.standing() == CapacityAnswer.Standing.UNDECIDED)

@@ -21,15 +21,15 @@ import org.etcdbench.report.util.Texts;
  *
  * @param answers for at least two sizes, all at the same rate
  */
-public record SizeChoice(BenchResult result, List<CapacityAnswer> answers) {
+record SizeChoice(BenchResult result, List<CapacityAnswer> answers) {
   /** Empty unless one rate was checked at several sizes. */
-  public static Optional<SizeChoice> of(BenchResult result) {
+  static Optional<SizeChoice> of(BenchResult result) {
     return Optional.of(new SizeChoice(result, CapacityAnswer.of(result)))
         .filter(choice -> choice.sizes().size() > 1)
         .filter(choice -> result.searches().stream().allMatch(one -> one.asked().isPresent()));
   }
 
-  public double perSec() {
+  double perSec() {
     return result.searches().get(0).asked().orElseThrow();
   }
 
@@ -37,17 +37,17 @@ public record SizeChoice(BenchResult result, List<CapacityAnswer> answers) {
     return answers.stream().map(CapacityAnswer::members).distinct().sorted().toList();
   }
 
-  public List<String> tests() {
+  List<String> tests() {
     return answers.stream().map(CapacityAnswer::test).distinct().toList();
   }
 
   /** The sizes with this verdict, in ascending order. */
-  public List<Integer> sizes(TrialVerdict verdict) {
+  List<Integer> sizes(TrialVerdict verdict) {
     return sizes().stream().filter(size -> verdict(size) == verdict).toList();
   }
 
   /** The answers whose size has neither passed nor failed. */
-  public List<CapacityAnswer> ofUndecidedSizes() {
+  List<CapacityAnswer> ofUndecidedSizes() {
     return answers.stream()
         .filter(one -> verdict(one.members()) == TrialVerdict.UNDECIDED)
         .toList();
@@ -66,7 +66,7 @@ public record SizeChoice(BenchResult result, List<CapacityAnswer> answers) {
   }
 
   /** A size that fails is part of the answer, so only an open question weakens the status. */
-  public CapacityAnswer.Standing standing() {
+  CapacityAnswer.Standing standing() {
     if (result.status() != BenchResult.Status.COMPLETE) {
       return CapacityAnswer.Standing.PARTIAL;
     }
@@ -83,7 +83,7 @@ public record SizeChoice(BenchResult result, List<CapacityAnswer> answers) {
   }
 
   /** Begins with the sizes that meet the target. */
-  public String sentence() {
+  String sentence() {
     List<Integer> passed = sizes(TrialVerdict.HOLDS);
     List<Integer> failed = sizes(TrialVerdict.FAILS);
     List<Integer> undecided = sizes(TrialVerdict.UNDECIDED);
@@ -123,7 +123,7 @@ public record SizeChoice(BenchResult result, List<CapacityAnswer> answers) {
   }
 
   /** Sentences on how far the answer applies to a real cluster. */
-  public List<String> conditions() {
+  List<String> conditions() {
     List<String> sentences = new ArrayList<>();
     if (Results.runs(result)
         .anyMatch(run -> Results.has(run.findings(), Finding.Code.SHARED_HOST))) {

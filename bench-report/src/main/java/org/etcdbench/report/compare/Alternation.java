@@ -7,14 +7,14 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.stats.LogEstimate;
 
 /** Tells from their start times whether the runs of two results took turns, or ran side by side. */
-public final class Alternation {
+final class Alternation {
   private Alternation() {}
 
   /**
    * Whether both rows have several repetitions, and both began each before either began the next.
    * An interruption can leave one row with a repetition more.
    */
-  public static boolean between(ScenarioResult one, ScenarioResult other) {
+  static boolean between(ScenarioResult one, ScenarioResult other) {
     List<RunResult> a = one.runs();
     List<RunResult> b = other.runs();
     int shared = Math.min(a.size(), b.size());

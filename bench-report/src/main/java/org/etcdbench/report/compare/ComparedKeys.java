@@ -13,7 +13,7 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.util.ImportedVariant;
 
 /** The scenario keys in which compared rows may differ. */
-public final class ComparedKeys {
+final class ComparedKeys {
   private final Set<ScenarioKey> compared;
   private final Set<ScenarioKey> others;
 
@@ -42,7 +42,7 @@ public final class ComparedKeys {
   }
 
   /** Returns the compared key together with the keys that necessarily vary with it. */
-  public static ComparedKeys of(ComparedKey key, List<ScenarioResult> rows) {
+  static ComparedKeys of(ComparedKey key, List<ScenarioResult> rows) {
     if (key instanceof ComparedKey.OfParameter) {
       return new ComparedKeys(
           EnumSet.of(ScenarioKey.VARIANT),
@@ -102,14 +102,14 @@ public final class ComparedKeys {
   }
 
   /** Whether the row has a value for the key. Environment and result keys apply to every row. */
-  public static boolean applies(ComparedKey key, ScenarioResult row) {
+  static boolean applies(ComparedKey key, ScenarioResult row) {
     return key instanceof ComparedKey.OfParameter
         ? Parameters.of(row).containsKey(key.label())
         : key.ofScenario().map(of -> row.key(of).isPresent()).orElse(true);
   }
 
   /** Whether the row's variant is only a workload, while the names of other rows are compared. */
-  public boolean lacksName(ScenarioResult row) {
+  boolean lacksName(ScenarioResult row) {
     return byName && value(row).isEmpty();
   }
 
@@ -117,7 +117,7 @@ public final class ComparedKeys {
    * The parts of the row's variant besides the compared one, as {@code mode=fast} or {@code
    * rw-ratio 8}; none for other keys.
    */
-  public List<String> otherParameters(ScenarioResult row) {
+  List<String> otherParameters(ScenarioResult row) {
     if (byName) {
       return ImportedVariant.of(row).workload();
     }
@@ -132,12 +132,12 @@ public final class ComparedKeys {
   }
 
   /** Completes the label of the row's group. */
-  public String withOtherParameters(String label, ScenarioResult row) {
+  String withOtherParameters(String label, ScenarioResult row) {
     return Stream.concat(Stream.of(label), otherParameters(row).stream())
         .collect(Collectors.joining(" "));
   }
 
-  public static boolean connectsOncePerMember(ScenarioResult row) {
+  static boolean connectsOncePerMember(ScenarioResult row) {
     return row.importedRow().isEmpty()
         && row.scenario().load() instanceof OpenLoad load
         && load.conns() == row.scenario().members();
@@ -148,19 +148,19 @@ public final class ComparedKeys {
     return rows.stream().map(this::otherValues).distinct().count() < rows.size();
   }
 
-  public Set<ScenarioKey> compared() {
+  Set<ScenarioKey> compared() {
     return compared;
   }
 
   /** The keys that must be equal within a group. */
-  public Set<ScenarioKey> others() {
+  Set<ScenarioKey> others() {
     return others;
   }
 
   /**
    * The row's values of {@link #others}, each empty if absent or unknown, and its other parameters.
    */
-  public List<Optional<String>> otherValues(ScenarioResult row) {
+  List<Optional<String>> otherValues(ScenarioResult row) {
     boolean sizes = compared.contains(ScenarioKey.MEMBERS);
     return Stream.concat(
             others.stream().map(key -> sizes ? AnySize.key(row, key) : row.key(key)),
@@ -169,7 +169,7 @@ public final class ComparedKeys {
   }
 
   /** The row's value of the compared keys; a conns/clients pair if both are compared. */
-  public String value(ScenarioResult row) {
+  String value(ScenarioResult row) {
     if (parameter.isPresent()) {
       return Parameters.of(row).getOrDefault(parameter.get(), "");
     }

@@ -5,11 +5,11 @@ import org.etcdbench.report.stats.RatioEstimate;
 import org.etcdbench.report.util.RatioText;
 
 /** Formats a difference consistently for all reports. */
-public final class DifferenceText {
+final class DifferenceText {
   private DifferenceText() {}
 
   /** The estimate, with its interval if there is one. */
-  public static RatioText of(RatioEstimate estimate) {
+  static RatioText of(RatioEstimate estimate) {
     Interval interval = estimate.interval();
     return interval == null
         ? new RatioText(estimate.ratio())

@@ -18,15 +18,14 @@ import org.etcdbench.report.util.StatedKeys;
  *
  * @param values the value of each key that is known and applies to the test
  */
-public record KnownKeys(
-    Map<ScenarioKey, String> values, Set<ScenarioKey> unknown, boolean imported) {
-  public KnownKeys {
+record KnownKeys(Map<ScenarioKey, String> values, Set<ScenarioKey> unknown, boolean imported) {
+  KnownKeys {
     values = Map.copyOf(values);
     unknown = Set.copyOf(unknown);
   }
 
   /** How the values of a key in two rows relate. */
-  public enum Relation {
+  enum Relation {
     EQUAL,
     /** Only one of the rows has a known value. */
     UNKNOWN,
@@ -35,7 +34,7 @@ public record KnownKeys(
     DIFFERENT
   }
 
-  public static KnownKeys of(ScenarioResult row) {
+  static KnownKeys of(ScenarioResult row) {
     Map<ScenarioKey, String> values = new EnumMap<>(ScenarioKey.class);
     for (ScenarioKey key : ScenarioKey.values()) {
       row.key(key).ifPresent(value -> values.put(key, value));
@@ -66,11 +65,11 @@ public record KnownKeys(
   }
 
   /** Empty if the key is unknown or does not apply. */
-  public Optional<String> value(ScenarioKey key) {
+  Optional<String> value(ScenarioKey key) {
     return Optional.ofNullable(values.get(key));
   }
 
-  public Relation relation(ScenarioKey key, KnownKeys other) {
+  Relation relation(ScenarioKey key, KnownKeys other) {
     if (value(key).equals(other.value(key))) {
       return Relation.EQUAL;
     }
@@ -84,7 +83,7 @@ public record KnownKeys(
    * etcd's {@code benchmark} writes a single key by default, and profiles write many. Either way,
    * each put adds one revision.
    */
-  public boolean mayDiffer(ScenarioKey key) {
+  boolean mayDiffer(ScenarioKey key) {
     return key == ScenarioKey.KEY_SPACE
         && Operation.PUT.label().equals(values.get(ScenarioKey.OPERATION));
   }

@@ -13,14 +13,14 @@ import org.etcdbench.core.scenario.setting.Settings;
  * The parts of a row's variant, by name: the parameters of custom code, or the profile settings
  * that have no column, such as {@code stm_isolation}.
  */
-public final class Parameters {
+final class Parameters {
   private static final List<Setting<?>> SETTINGS =
       Settings.ALL.stream().filter(Setting::isInVariant).toList();
 
   private Parameters() {}
 
   /** Returns a row's parameters. A variant that is only a text, as in an import, has none. */
-  public static Map<String, String> of(ScenarioResult row) {
+  static Map<String, String> of(ScenarioResult row) {
     Scenario test = row.scenario();
     if (test.custom()) {
       return test.parameters();
@@ -36,7 +36,7 @@ public final class Parameters {
   }
 
   /** Returns the labels of the settings that distinguish rows of the same operation. */
-  public static List<String> varyingSettings(List<ScenarioResult> rows) {
+  static List<String> varyingSettings(List<ScenarioResult> rows) {
     List<Scenario> tests = rows.stream().map(ScenarioResult::scenario).toList();
     return SETTINGS.stream()
         .filter(setting -> Settings.distinguishes(setting, tests))

@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 import org.etcdbench.core.result.BenchResult;
 
 /** Gives several results short, unique names. */
-public final class ResultNames {
+final class ResultNames {
   private static final String STAMP_SEPARATOR = "-";
 
   private ResultNames() {}
@@ -15,7 +15,7 @@ public final class ResultNames {
    * Names results of one profile by variant or else by start time, if those are unique. Otherwise
    * uses the IDs, with a suffix such as {@code #2} if any ID repeats.
    */
-  public static List<String> of(List<BenchResult> results) {
+  static List<String> of(List<BenchResult> results) {
     boolean oneProfile = results.stream().map(r -> r.profile().name()).distinct().count() == 1;
     List<String> variants = results.stream().flatMap(result -> result.variant().stream()).toList();
     if (oneProfile && variants.size() == results.size() && distinct(variants)) {

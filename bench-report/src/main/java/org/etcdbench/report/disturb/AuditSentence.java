@@ -6,7 +6,7 @@ import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.core.util.Units;
 
 /** Describes an audit of writes. */
-public final class AuditSentence {
+final class AuditSentence {
   private AuditSentence() {}
 
   /** A member that one run skipped may have been checked in another. */
@@ -19,7 +19,7 @@ public final class AuditSentence {
             + String.join(", ", audit.notChecked());
   }
 
-  public static String of(WriteAudit audit) {
+  static String of(WriteAudit audit) {
     String audited =
         String.format(
             Locale.ROOT,

@@ -19,9 +19,9 @@ import org.etcdbench.core.util.Units;
 import org.etcdbench.report.summary.MeasuredGaps;
 
 /** The text of a disturbance's event table, shared by all formats. */
-public final class DisturbCells {
+final class DisturbCells {
   /** The column headings for {@link #lines}. */
-  public static final List<String> HEADERS =
+  static final List<String> HEADERS =
       List.of(
           "time",
           "event",
@@ -36,10 +36,10 @@ public final class DisturbCells {
           "conclusion");
 
   /** The index of the first numeric column. */
-  public static final int FIRST_FIGURE = 3;
+  static final int FIRST_FIGURE = 3;
 
   /** How the figures are measured, without a final period. */
-  public static final String LEGEND =
+  static final String LEGEND =
       "These figures cover the whole time until the next event, including noise. Unavailable is the longest time in which no request succeeded on any member; it omits times in which a quorum served without any client."
           + " Errors in parentheses come from clients connected only to a member that was down. Max latency includes failed requests."
           + " Recovery time runs from the start of the event until latency is back to its previous level."
@@ -52,7 +52,7 @@ public final class DisturbCells {
   private DisturbCells() {}
 
   /** One line per step and operation. Only a step's first line shows its time and name. */
-  public static List<List<String>> lines(DisturbAnswer answer) {
+  static List<List<String>> lines(DisturbAnswer answer) {
     List<List<String>> lines = new ArrayList<>();
     for (DisturbStep step : answer.steps()) {
       String at = run(answer, step) + Units.minutesAndSeconds(step.atSeconds());
@@ -91,7 +91,7 @@ public final class DisturbCells {
   }
 
   /** The cells of one operation, which follow the time and event columns. */
-  public static List<String> cells(RequestImpact impact) {
+  static List<String> cells(RequestImpact impact) {
     if (impact.requests() == 0) {
       return List.of(RequestKind.of(impact).noun(), NOT_MEASURED, "-", "-", "-", "-", "-", "-", "");
     }
@@ -112,7 +112,7 @@ public final class DisturbCells {
   }
 
   /** A recovery time in seconds; an empty one means that latency did not recover. */
-  public static String recovery(Optional<Double> seconds) {
+  static String recovery(Optional<Double> seconds) {
     return seconds
         .map(time -> time < 1 ? "< 1 s" : Units.fixed(time, 0) + " s")
         .orElse("not recovered");
@@ -156,14 +156,14 @@ public final class DisturbCells {
   }
 
   /** The observed cluster changes in chronological order, with timestamps. */
-  public static List<String> seen(DisturbAnswer answer) {
+  static List<String> seen(DisturbAnswer answer) {
     return answer.steps().stream()
         .flatMap(step -> seen(step).stream().map(line -> run(answer, step) + line))
         .toList();
   }
 
   /** The changes observed until the next step. Simultaneous changes share a line. */
-  public static List<String> seen(DisturbStep step) {
+  static List<String> seen(DisturbStep step) {
     Map<String, String> lines = new LinkedHashMap<>();
     step.seen().stream()
         .sorted(Comparator.comparingDouble(SeenChange::atSeconds))

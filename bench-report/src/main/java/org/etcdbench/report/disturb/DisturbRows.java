@@ -14,7 +14,7 @@ import org.etcdbench.report.summary.DisturbedEvent.Range;
 import org.etcdbench.report.util.Texts;
 
 /** The table of each event's effects, shared by all formats. */
-public final class DisturbRows {
+final class DisturbRows {
 
   private static final String NONE = "-";
 
@@ -23,11 +23,11 @@ public final class DisturbRows {
 
   private final boolean repeated;
 
-  public DisturbRows(int runs) {
+  DisturbRows(int runs) {
     this.repeated = runs > 1;
   }
 
-  public List<String> headers() {
+  List<String> headers() {
     return repeated
         ? List.of(
             "event", "effect", "unavailable (ms)", "errors", "max latency (ms)", "recovery (s)")
@@ -35,12 +35,12 @@ public final class DisturbRows {
   }
 
   /** The index of the column that names the event. The columns after it hold figures. */
-  public int eventColumn() {
+  int eventColumn() {
     return repeated ? 0 : 1;
   }
 
   /** How to read the table; empty if it needs no explanation. */
-  public Optional<String> legend(List<DisturbedEvent> events) {
+  Optional<String> legend(List<DisturbedEvent> events) {
     if (repeated) {
       return Optional.of(
           "Figures are medians, with their range below. Effect counts the runs that exceeded their undisturbed variation.");
@@ -58,12 +58,12 @@ public final class DisturbRows {
         .filter(text -> !text.isEmpty());
   }
 
-  public List<List<String>> lines(DisturbedEvent event) {
+  List<List<String>> lines(DisturbedEvent event) {
     return repeated ? overRuns(event) : List.of(once(event));
   }
 
   /** A conclusion in a few words. */
-  public static String words(Conclusion conclusion) {
+  static String words(Conclusion conclusion) {
     return switch (conclusion) {
       case EFFECT -> "effect";
       case BEGAN_EARLIER -> "began earlier";

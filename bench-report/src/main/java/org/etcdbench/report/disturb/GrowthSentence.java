@@ -9,7 +9,7 @@ import org.etcdbench.core.util.Words;
 import org.etcdbench.report.util.StoredTexts;
 
 /** Answers how long it took to add members, and whether requests failed. */
-public final class GrowthSentence {
+final class GrowthSentence {
   private GrowthSentence() {}
 
   /**
@@ -18,7 +18,7 @@ public final class GrowthSentence {
    * @param members the initial size
    * @param steps those of all runs on one database
    */
-  public static Optional<String> of(int members, List<DisturbStep> steps) {
+  static Optional<String> of(int members, List<DisturbStep> steps) {
     List<JoinTimes> joins = JoinTimes.of(steps);
     if (joins.stream().allMatch(join -> join.caughtUpSeconds().isEmpty())) {
       return Optional.empty();

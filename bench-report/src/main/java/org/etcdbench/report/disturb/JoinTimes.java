@@ -19,7 +19,7 @@ import org.etcdbench.report.util.StoredTexts;
  * @param step the step that added it
  * @param caughtUpSeconds empty if the run ended first
  */
-public record JoinTimes(
+record JoinTimes(
     DisturbStep step,
     String member,
     Optional<Double> snapshotSeconds,
@@ -29,7 +29,7 @@ public record JoinTimes(
   /**
    * Each member that the steps added to each database, in the slowest run in which it caught up.
    */
-  public static List<JoinTimes> of(List<DisturbStep> steps) {
+  static List<JoinTimes> of(List<DisturbStep> steps) {
     record Member(Optional<Database> database, String name) {}
     List<JoinTimes> all =
         steps.stream()
@@ -76,7 +76,7 @@ public record JoinTimes(
    * Whether the member may have caught up earlier. It serves clients only after it has published
    * itself, which etcd retries every 7 s.
    */
-  public boolean upperBound() {
+  boolean upperBound() {
     return caughtUpSeconds.flatMap(at -> respondedSeconds.filter(first -> at <= first)).isPresent();
   }
 }

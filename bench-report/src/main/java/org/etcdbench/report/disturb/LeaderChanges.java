@@ -4,11 +4,11 @@ import java.util.List;
 import org.etcdbench.core.result.DisturbStep;
 
 /** Counts the changes of leader that followed an event. */
-public final class LeaderChanges {
+final class LeaderChanges {
   private LeaderChanges() {}
 
   /** The number of runs in which another member became the leader before the next event. */
-  public static long count(List<DisturbStep> runs) {
+  static long count(List<DisturbStep> runs) {
     return runs.stream()
         .filter(
             step ->

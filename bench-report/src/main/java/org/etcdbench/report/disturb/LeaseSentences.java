@@ -10,11 +10,11 @@ import org.etcdbench.core.util.Words;
 import org.etcdbench.report.util.StoredTexts;
 
 /** Describes an audit of leases. */
-public final class LeaseSentences {
+final class LeaseSentences {
   private LeaseSentences() {}
 
   /** Whether leases were lost, whether others expired, and what the audit may have missed. */
-  public static List<String> of(LeaseAudit audit, List<DisturbStep> steps, int runs) {
+  static List<String> of(LeaseAudit audit, List<DisturbStep> steps, int runs) {
     List<String> sentences = new ArrayList<>();
     sentences.add(
         untested(audit, steps)
@@ -31,7 +31,7 @@ public final class LeaseSentences {
    * Whether no lease was lost, but none was at risk. Only a leader revokes leases, so it must have
    * stalled for their TTL.
    */
-  public static boolean untested(LeaseAudit audit, List<DisturbStep> steps) {
+  static boolean untested(LeaseAudit audit, List<DisturbStep> steps) {
     return audit.clean() && StoredTexts.leaderStallSeconds(audit, steps) < audit.ttlSeconds();
   }
 

@@ -12,7 +12,7 @@ import org.etcdbench.report.summary.StorageSize;
 import org.etcdbench.report.util.PlainTable;
 
 /** The tables of a storage result, for all formats. */
-public final class StorageTables {
+final class StorageTables {
   private static final String NONE = "-";
 
   /** The lines of the summary, in which related figures share a cell. */
@@ -48,7 +48,7 @@ public final class StorageTables {
   private StorageTables() {}
 
   /** The summary's rows for some of the sizes, starting with the headings. */
-  public static List<List<String>> brief(StorageAnswer answer, List<StorageSize> sizes) {
+  static List<List<String>> brief(StorageAnswer answer, List<StorageSize> sizes) {
     List<List<String>> rows =
         new ArrayList<>(List.of(row("", sizes, size -> Units.spaced(size.label()))));
     for (Line line : BRIEF) {
@@ -71,7 +71,7 @@ public final class StorageTables {
   }
 
   /** Every figure with its range, and the memory of each member. */
-  public static List<PlainTable> all(StorageAnswer answer) {
+  static List<PlainTable> all(StorageAnswer answer) {
     if (answer.sizes().isEmpty()) {
       return List.of();
     }

@@ -16,9 +16,9 @@ import org.etcdbench.core.util.Units;
  * @param event its text in the script
  * @param runs at least one
  */
-public record WatchCosts(String event, List<WatchLag> runs) {
+record WatchCosts(String event, List<WatchLag> runs) {
   /** A figure in which a configuration differs from the baseline, with both medians. */
-  public record Difference(
+  record Difference(
       String variant, String event, WatchFigure figure, double value, double baseline) {
     public String sentence(String baselineName) {
       return "During %s, the %s was %s with %s and %s with %s (medians; the ranges do not overlap)."
@@ -33,7 +33,7 @@ public record WatchCosts(String event, List<WatchLag> runs) {
   }
 
   /** Takes an event's step of each run; empty unless it is a lagging watch that has succeeded. */
-  public static Optional<WatchCosts> of(List<DisturbStep> steps) {
+  static Optional<WatchCosts> of(List<DisturbStep> steps) {
     List<WatchLag> runs = steps.stream().flatMap(step -> Stream.ofNullable(step.watch())).toList();
     return runs.isEmpty()
         ? Optional.empty()
@@ -41,12 +41,12 @@ public record WatchCosts(String event, List<WatchLag> runs) {
   }
 
   /** A figure's value in each run, ascending; empty unless every run has one. */
-  public double[] during(WatchFigure figure) {
+  double[] during(WatchFigure figure) {
     return ascending(figure::during);
   }
 
   /** Like {@link #during}, before the watch. */
-  public double[] before(WatchFigure figure) {
+  double[] before(WatchFigure figure) {
     return ascending(figure::before);
   }
 
@@ -66,7 +66,7 @@ public record WatchCosts(String event, List<WatchLag> runs) {
   }
 
   /** The figures in which every run of one side is worse than every run of the other. */
-  public List<Difference> differences(String variant, WatchCosts baseline) {
+  List<Difference> differences(String variant, WatchCosts baseline) {
     List<Difference> found = new ArrayList<>();
     for (WatchFigure figure : WatchFigure.values()) {
       double[] own = during(figure);
@@ -81,7 +81,7 @@ public record WatchCosts(String event, List<WatchLag> runs) {
   }
 
   /** Whether these steps are a watch during which the median write latency at least doubled. */
-  public static boolean slowedWrites(List<DisturbStep> steps) {
+  static boolean slowedWrites(List<DisturbStep> steps) {
     return of(steps).filter(WatchCosts::doubled).isPresent();
   }
 
@@ -92,7 +92,7 @@ public record WatchCosts(String event, List<WatchLag> runs) {
   }
 
   /** The writers' latency, and then the time to catch up. */
-  public List<String> sentences() {
+  List<String> sentences() {
     WatchLag first = runs.get(0);
     return List.of(
         "The median write latency on "

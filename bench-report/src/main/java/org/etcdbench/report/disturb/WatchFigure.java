@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The figures of a lagging watch. Latencies are those of the slowest kind of write to its member.
  */
-public enum WatchFigure {
+enum WatchFigure {
   WRITE_MEDIAN_MS("median write latency", "ms"),
   WRITE_P99_MS("p99 write latency", "ms"),
   PEAK_MEMORY_MB("peak memory", "MB"),
@@ -27,33 +27,33 @@ public enum WatchFigure {
     this.unit = unit;
   }
 
-  public String label() {
+  String label() {
     return label;
   }
 
-  public String heading() {
+  String heading() {
     return label + " (" + unit + ")";
   }
 
   /** Formats a value without its unit. */
-  public String digits(double value) {
+  String digits(double value) {
     return Double.isFinite(value) ? Units.ms(value) : "over the limit";
   }
 
   /** Formats a value with its unit. */
-  public String text(double value) {
+  String text(double value) {
     return digits(value) + (Double.isFinite(value) ? " " + unit : "");
   }
 
   /** The value while the watch was open; empty if it was not measured. */
-  public Optional<Double> during(WatchLag watch) {
+  Optional<Double> during(WatchLag watch) {
     return this == CATCH_UP_SECONDS
         ? Optional.of(watch.remainingRevisions() == 0 ? watch.seconds() : Double.POSITIVE_INFINITY)
         : value(watch.during(), watch.residentPeakBytes());
   }
 
   /** The value without the watch; empty if there is none. */
-  public Optional<Double> before(WatchLag watch) {
+  Optional<Double> before(WatchLag watch) {
     return value(watch.before(), watch.residentBeforeBytes());
   }
 

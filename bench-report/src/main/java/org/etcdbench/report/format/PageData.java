@@ -16,12 +16,12 @@ import org.etcdbench.report.view.detail.ReportContext;
 import org.etcdbench.report.view.detail.Row;
 
 /** The comparison's figures as JSON, embedded in the page for scripts. */
-public final class PageData {
+final class PageData {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private PageData() {}
 
-  public static String of(BenchResult result, ReportContext context) {
+  static String of(BenchResult result, ReportContext context) {
     ObjectNode root = JSON.createObjectNode();
     root.put("id", result.id());
     root.put("status", result.status().name());

@@ -13,7 +13,7 @@ import org.etcdbench.report.doc.Block;
 import org.etcdbench.report.metric.Metric;
 
 /** The sentences that explain a regression. */
-public final class ExplanationText {
+final class ExplanationText {
 
   private static final int MAX_CHANGES = 3;
 
@@ -28,7 +28,7 @@ public final class ExplanationText {
   private ExplanationText() {}
 
   /** Explains the worst test of each cause. */
-  public static List<Block> summary(GateReport report, Function<GatedRow, String> names) {
+  static List<Block> summary(GateReport report, Function<GatedRow, String> names) {
     Set<GateExplanation.Cause> seen = EnumSet.noneOf(GateExplanation.Cause.class);
     List<Block> blocks = new ArrayList<>();
     for (GateExplanation explanation : report.explanations()) {
@@ -40,7 +40,7 @@ public final class ExplanationText {
   }
 
   /** Whether it names a change, or rules out the members' times. */
-  public static boolean informs(GateExplanation explanation) {
+  static boolean informs(GateExplanation explanation) {
     return !explanation.changes().isEmpty() || tooSmall(explanation);
   }
 
@@ -53,7 +53,7 @@ public final class ExplanationText {
   }
 
   /** The cause, the largest changes and how much they explain, starting in lower case. */
-  public static String of(GateExplanation explanation) {
+  static String of(GateExplanation explanation) {
     if (!informs(explanation)) {
       return "no member metric changed clearly.";
     }

@@ -14,19 +14,19 @@ import org.jspecify.annotations.Nullable;
  * Judges the metrics of interleaved runs jointly, correcting for multiple comparisons. See {@code
  * docs/reference/method.md}.
  */
-public final class Family {
+final class Family {
   private final List<Candidate> all;
 
   /** The candidates that are tested by ranks. */
   private final List<Candidate> candidates;
 
-  public Family(List<Candidate> candidates) {
+  Family(List<Candidate> candidates) {
     this.all = List.copyOf(candidates);
     this.candidates = all.stream().filter(candidate -> !candidate.paired()).toList();
   }
 
   /** Returns a verdict for each candidate, in order. */
-  public List<GatedFigure> judge() {
+  List<GatedFigure> judge() {
     double[] adjusted = StepDown.adjusted(candidates.stream().map(Candidate::scores).toList());
     PairedFamily pairs = new PairedFamily(all.stream().filter(Candidate::paired).toList());
     List<GatedFigure> figures = new ArrayList<>();
@@ -78,7 +78,7 @@ public final class Family {
   }
 
   /** Advice for when a metric has too few runs to ever reach significance; otherwise empty. */
-  public Optional<String> hopeless() {
+  Optional<String> hopeless() {
     return candidates.stream()
         .max(Comparator.comparingDouble(Candidate::minPValue))
         .filter(this::hasTooFewRuns)

@@ -16,7 +16,7 @@ import org.etcdbench.report.stats.EffectSize;
 import org.etcdbench.report.stats.RatioEstimate;
 
 /** Formats the cells of the gate's table. JUnit output includes them, so they must stay stable. */
-public final class GateCells {
+final class GateCells {
   private static final double MIN_P = 0.001;
   private static final int MIN_DECIMALS = 3;
   private static final int MAX_DECIMALS = 6;
@@ -24,7 +24,7 @@ public final class GateCells {
   /** Enough decimal places that no ratio is rounded onto or across a limit. */
   private final int ratioDecimals;
 
-  public GateCells(GateReport report) {
+  GateCells(GateReport report) {
     this.ratioDecimals =
         IntStream.range(MIN_DECIMALS, MAX_DECIMALS)
             .filter(
@@ -72,13 +72,13 @@ public final class GateCells {
   }
 
   /** Whether the figure is a latency that was measured under a CPU quota. */
-  public static boolean throttled(GatedFigure figure) {
+  static boolean throttled(GatedFigure figure) {
     return figure.candidate().row().throttled()
         && figure.candidate().difference().metric().unit() == Metric.Unit.NS;
   }
 
   /** Returns the metric, baseline, value, ratio, interval, effect size, p-value and verdict. */
-  public List<String> row(GatedFigure figure) {
+  List<String> row(GatedFigure figure) {
     RatioEstimate estimate = figure.candidate().estimate();
     Metric metric = figure.candidate().difference().metric();
     return List.of(
@@ -102,7 +102,7 @@ public final class GateCells {
         + difference.metric().unit().format(difference.other());
   }
 
-  public static List<String> errorRow(GatedErrors errors) {
+  static List<String> errorRow(GatedErrors errors) {
     return List.of(
         "errors",
         percent(errors.knownBaseRate()),
@@ -156,7 +156,7 @@ public final class GateCells {
   }
 
   /** Formats a fraction as a percentage with up to four decimals. */
-  public static String percent(double share) {
+  static String percent(double share) {
     return Units.trimmed(share * PERCENT, 4) + "%";
   }
 }

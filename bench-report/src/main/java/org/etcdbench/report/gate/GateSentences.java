@@ -18,16 +18,16 @@ import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.Targets;
 
 /** The sentences that state and explain a gate decision. */
-public final class GateSentences {
+final class GateSentences {
   /** The reason why a test that both sides have was not checked. */
-  public static final String NO_METRIC = "no metric could show a slowdown";
+  static final String NO_METRIC = "no metric could show a slowdown";
 
   static final String TARGET_MISSED = "TARGET MISSED";
 
   private GateSentences() {}
 
   /** The decision line, such as {@code PASS: no regression in 6 metrics.} */
-  public static String decision(GateAnswer answer) {
+  static String decision(GateAnswer answer) {
     Block.Fact verdict = verdict(answer);
     return verdict.name() + ": " + verdict.value();
   }
@@ -53,7 +53,7 @@ public final class GateSentences {
   /**
    * The verdict on the comparison alone, if the decision line is about targets; otherwise empty.
    */
-  public static String comparison(GateAnswer answer) {
+  static String comparison(GateAnswer answer) {
     if (answer.targets().verdict() == Objective.Verdict.MET
         || answer.report().verdict() == GateVerdict.REGRESSION) {
       return "";
@@ -159,7 +159,7 @@ public final class GateSentences {
   }
 
   /** States the smallest detectable regression; empty if it is unknown or one was found. */
-  public static String detectable(GateReport report) {
+  static String detectable(GateReport report) {
     if (report.verdict() == GateVerdict.REGRESSION) {
       return "";
     }
@@ -219,7 +219,7 @@ public final class GateSentences {
   }
 
   /** Advice for a more conclusive result, and notes on skipped or throttled metrics. */
-  public static List<String> actions(GateReport report) {
+  static List<String> actions(GateReport report) {
     List<String> notes = new ArrayList<>();
     if (report.advice().isEmpty() && Suspicion.of(report).isPresent()) {
       notes.add(
@@ -241,7 +241,7 @@ public final class GateSentences {
   }
 
   /** How to decide a pair whose intervals are too wide; otherwise empty. */
-  public static String moreRuns(GateReport report) {
+  static String moreRuns(GateReport report) {
     if (report.verdict() != GateVerdict.INCONCLUSIVE
         || report.samplesAreResults()
         || report.blind()) {
@@ -265,12 +265,12 @@ public final class GateSentences {
         .orElse("");
   }
 
-  public static Optional<String> advice(GateReport report) {
+  static Optional<String> advice(GateReport report) {
     return report.advice().map(advice -> RowWords.capitalized(advice) + ".");
   }
 
   /** The tests and metrics that were skipped, a sentence each. */
-  public static List<String> notChecked(GateReport report) {
+  static List<String> notChecked(GateReport report) {
     List<String> notes = new ArrayList<>();
     if (!report.notGated().isEmpty()) {
       notes.add(
@@ -326,7 +326,7 @@ public final class GateSentences {
   }
 
   /** The reason why a metric is among the skipped ones of a test. */
-  public static String whySkipped(Metric metric) {
+  static String whySkipped(Metric metric) {
     if (metric.cost().isEmpty()) {
       return "too few requests in a run";
     }

@@ -21,7 +21,7 @@ import org.etcdbench.report.stats.StartSpread;
  * @param factor by how much the result is worse: 1.35 means 35% more time
  * @param figure the metric that stands out; empty if the tests are slower on average
  */
-public record Suspicion(double factor, Optional<GatedFigure> figure) {
+record Suspicion(double factor, Optional<GatedFigure> figure) {
   /** The one-sided significance level for the mean slowdown of all tests. */
   private static final double ALPHA_OF_MEAN = 0.06;
 
@@ -33,7 +33,7 @@ public record Suspicion(double factor, Optional<GatedFigure> figure) {
       List.of(Metrics.QPS, Metrics.LATENCY_MEAN, Metrics.LATENCY_P50, Metrics.CPU);
 
   /** Empty for a pass, a regression, a normal result, and results that were measured together. */
-  public static Optional<Suspicion> of(GateReport report) {
+  static Optional<Suspicion> of(GateReport report) {
     if (report.verdict() != GateVerdict.INCONCLUSIVE) {
       return Optional.empty();
     }

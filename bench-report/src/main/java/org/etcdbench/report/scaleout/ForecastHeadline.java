@@ -14,14 +14,14 @@ import org.etcdbench.report.summary.HeadlineChange;
 import org.etcdbench.report.summary.HeadlineChange.Side;
 
 /** The predicted changes: in throughput for concurrent clients, and otherwise in mean latency. */
-public final class ForecastHeadline {
+final class ForecastHeadline {
   private ForecastHeadline() {}
 
   /**
    * One change for each prediction of writes to the leader that is not withheld, and then one for
    * each prediction of writes over all members.
    */
-  public static List<HeadlineChange> of(Forecast forecast) {
+  static List<HeadlineChange> of(Forecast forecast) {
     List<HeadlineChange> toLeader = new ArrayList<>();
     List<HeadlineChange> overAll = new ArrayList<>();
     for (Forecast.Test test : forecast.tests()) {
@@ -48,13 +48,12 @@ public final class ForecastHeadline {
   private record Writes(String name, String load, double currentMs, Forecast.Range predictedMs) {}
 
   /** Such as {@code 50/s}. */
-  public static String load(Forecast.Clients clients) {
+  static String load(Forecast.Clients clients) {
     return Units.number(Math.round(clients.writesPerSec())) + "/s";
   }
 
   /** Empty if the prediction is withheld. */
-  public static Optional<HeadlineChange> of(
-      Forecast forecast, Forecast.Test test, Forecast.Size size) {
+  static Optional<HeadlineChange> of(Forecast forecast, Forecast.Test test, Forecast.Size size) {
     return size.latencyMs()
         .map(
             ms ->
@@ -66,7 +65,7 @@ public final class ForecastHeadline {
   }
 
   /** Whether a test is about throughput rather than latency. */
-  public static boolean concurrent(ScenarioResult row) {
+  static boolean concurrent(ScenarioResult row) {
     return row.clients().orElse(1) > 1;
   }
 

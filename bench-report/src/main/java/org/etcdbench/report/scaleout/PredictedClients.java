@@ -3,10 +3,10 @@ package org.etcdbench.report.scaleout;
 import org.etcdbench.report.quorum.ClientFigure;
 
 /** Looks up what a forecast says about the clients of all members. */
-public final class PredictedClients {
+final class PredictedClients {
   private PredictedClients() {}
 
-  public static Forecast.Figure figure(Forecast.Clients clients, ClientFigure figure) {
+  static Forecast.Figure figure(Forecast.Clients clients, ClientFigure figure) {
     return switch (figure) {
       case WRITES -> clients.writes();
       case SLOWEST_WRITES -> clients.slowestWrites();

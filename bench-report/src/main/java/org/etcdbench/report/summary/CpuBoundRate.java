@@ -18,12 +18,12 @@ import org.etcdbench.core.scenario.Scenario;
  * throughputs on separate machines. The rates themselves depend on how the CPUs were shared, so
  * they are shown only as CPU time per request, which no reader takes for a capacity.
  */
-public final class CpuBoundRate {
+final class CpuBoundRate {
 
   private CpuBoundRate() {}
 
   /** One rate for each measured run; empty unless every run has one. */
-  public static Optional<double[]> overRuns(ScenarioResult row, CpuTimeMethod method) {
+  static Optional<double[]> overRuns(ScenarioResult row, CpuTimeMethod method) {
     boolean countMembers = countsMembers(row.scenario(), method);
     double[] rates =
         row.measuredRuns().stream()
@@ -34,12 +34,12 @@ public final class CpuBoundRate {
   }
 
   /** Whether every measured run has the members' CPU time. */
-  public static boolean knowsCpuTime(ScenarioResult row) {
+  static boolean knowsCpuTime(ScenarioResult row) {
     return row.measuredRuns().stream().allMatch(run -> of(run).isPresent());
   }
 
   /** Whether {@link #overRuns} gives the number of serving members instead of a rate. */
-  public static boolean countsMembers(Scenario test, CpuTimeMethod method) {
+  static boolean countsMembers(Scenario test, CpuTimeMethod method) {
     return method == CpuTimeMethod.IN_TURN && isLocal(test);
   }
 

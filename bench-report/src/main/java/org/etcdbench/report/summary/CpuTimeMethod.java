@@ -9,7 +9,7 @@ import org.etcdbench.core.scenario.Target;
  * A way to estimate the ratio of throughputs on separate machines from CPU time. Its allowances for
  * scatter and bias are compared with measured errors in docs/reference/validation.md.
  */
-public enum CpuTimeMethod {
+enum CpuTimeMethod {
   /** Extra runs with all sizes on one CPU at the same time. */
   ONE_CPU(4, 7, 11),
   /** The test's own runs, one size after the other, on shared CPUs. */
@@ -35,7 +35,7 @@ public enum CpuTimeMethod {
    * The allowance for scatter, as the standard deviation of an estimate's natural logarithm. No run
    * reduces it. Custom code gets the largest error of the requests that it may mainly consist of.
    */
-  public double logError(ScenarioResult row) {
+  double logError(ScenarioResult row) {
     Scenario test = row.scenario();
     if (test.custom()) {
       double throughLeaderPct = Math.max(writesPct, linearizablePct);
@@ -52,7 +52,7 @@ public enum CpuTimeMethod {
    * the cluster that sends more of them. The factor widens an interval, and is not a correction,
    * because it depends on the machine.
    */
-  public double bias(Scenario base, Scenario test) {
+  double bias(Scenario base, Scenario test) {
     if (this != ONE_CPU) {
       return 1;
     }

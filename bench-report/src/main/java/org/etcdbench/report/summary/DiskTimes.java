@@ -12,11 +12,11 @@ import org.etcdbench.report.compare.ComparedRows;
 import org.etcdbench.report.compare.Comparison;
 
 /** Reports the WAL sync time of a shared disk under write load, for each cluster size. */
-public final class DiskTimes {
+final class DiskTimes {
   private DiskTimes() {}
 
   /** Such as {@code WAL sync 0.65 ms, 0.96 ms with 7 members}; empty without the metrics. */
-  public static Optional<String> of(Comparison comparison) {
+  static Optional<String> of(Comparison comparison) {
     List<String> times = new ArrayList<>();
     for (String value : comparison.values()) {
       Optional<Double> ms = typicalMs(comparison, value);

@@ -8,13 +8,13 @@ import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.util.BuiltInProfiles;
 
 /** Recognizes results whose built-in profile ran at the gentle load for existing clusters. */
-public final class GentleRun {
+final class GentleRun {
   private static final String RATE = "rate=" + BuiltInProfiles.GENTLE_REQUESTS_PER_SEC;
 
   private GentleRun() {}
 
   /** The gentle load is stored as overrides of the rate, the connections and the duration. */
-  public static boolean is(BenchResult result) {
+  static boolean is(BenchResult result) {
     Set<String> keys = overriddenKeys(result);
     return result.environment().existingCluster()
         && result.kind() == ResultKind.RUN
@@ -25,7 +25,7 @@ public final class GentleRun {
   }
 
   /** Whether a gentle run has the profile's targets, which apply only to the full load. */
-  public static boolean skipsTargets(BenchResult result) {
+  static boolean skipsTargets(BenchResult result) {
     return is(result)
         && !result.profile().objectives().isEmpty()
         && !overriddenKeys(result).contains("slo");

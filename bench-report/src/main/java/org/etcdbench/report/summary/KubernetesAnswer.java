@@ -29,7 +29,7 @@ import org.etcdbench.report.util.Results;
  * @param row the whole mix, over all its runs
  * @param watchersBehind whether its events were not delivered at the rate of its writes
  */
-public record KubernetesAnswer(ScenarioResult row, boolean watchersBehind) {
+record KubernetesAnswer(ScenarioResult row, boolean watchersBehind) {
   /** Kubernetes' own objective for 99% of API calls. It applies to every phase after the first. */
   private static final double PEAK_LIMIT_MS = 1000;
 
@@ -79,7 +79,7 @@ public record KubernetesAnswer(ScenarioResult row, boolean watchersBehind) {
   }
 
   /** Whether a Kubernetes load overloaded the cluster. That is an answer, and needs no rerun. */
-  public static boolean overloaded(BenchResult result) {
+  static boolean overloaded(BenchResult result) {
     return result.scenarios().stream()
         .filter(
             row -> row.scenario().apiServers().isPresent() && !row.scenario().phases().isEmpty())

@@ -20,7 +20,7 @@ import org.etcdbench.report.util.Groups;
 import org.etcdbench.report.util.Texts;
 
 /** Says which clusters of a result are sufficient for their Kubernetes load, and by what margin. */
-public final class KubernetesSentences {
+final class KubernetesSentences {
   /**
    * One cluster under one load.
    *
@@ -51,7 +51,7 @@ public final class KubernetesSentences {
   }
 
   /** Has no sentences unless the compared rows of a result include a Kubernetes load. */
-  public static Sentences of(Comparison comparison, Environment environment) {
+  static Sentences of(Comparison comparison, Environment environment) {
     List<Comparison.Row> rows = ComparedRows.of(comparison).toList();
     List<Load> loads = new ArrayList<>();
     for (Comparison.Row row : rows) {

@@ -9,7 +9,7 @@ import org.etcdbench.core.util.Units;
 import org.etcdbench.report.compare.Bottlenecks;
 
 /** Tells the resources that a local member has to itself from the disk that all of them share. */
-public final class MemberResources {
+final class MemberResources {
 
   /** The limit at which the bottleneck analysis calls a member CPU-bound. */
   private static final double CPU_BOUND_PCT = 85;
@@ -27,7 +27,7 @@ public final class MemberResources {
    *
    * @param shareCpus the CPUs that each member had to itself
    */
-  public static boolean ownWereTheLimit(ScenarioResult row, double shareCpus) {
+  static boolean ownWereTheLimit(ScenarioResult row, double shareCpus) {
     OptionalDouble busiestPct = busiestPct(row);
     // without the members' metrics, only the kernel shows that they reached their quota
     boolean cpuBound =
@@ -41,7 +41,7 @@ public final class MemberResources {
    * Whether writes waited for WAL syncs more than for a CPU. In one response time, a closed load
    * sends a request from each client, so the members' utilization gives the CPU's part of it.
    */
-  public static boolean syncsWereTheLimit(ScenarioResult row) {
+  static boolean syncsWereTheLimit(ScenarioResult row) {
     double responseMs = row.ok().meanNs() / Units.NS_PER_MS;
     double cpuMs = responseMs * busiestPct(row).orElse(Double.NaN) / 100;
     return hasDiskCause(row)
@@ -66,14 +66,14 @@ public final class MemberResources {
   }
 
   /** Whether this is any of the row's bottlenecks. */
-  public static boolean hasCause(ScenarioResult row, Cause.Kind kind) {
+  static boolean hasCause(ScenarioResult row, Cause.Kind kind) {
     return row.foundCause()
         .filter(cause -> cause.kind() == kind || cause.also().contains(kind))
         .isPresent();
   }
 
   /** The mean time of a WAL sync; empty if it is unknown. */
-  public static OptionalDouble syncMs(ScenarioResult row) {
+  static OptionalDouble syncMs(ScenarioResult row) {
     return indicator(row, Indicator.DISK_SYNC_MEAN_MS);
   }
 

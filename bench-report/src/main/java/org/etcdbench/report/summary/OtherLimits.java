@@ -16,7 +16,7 @@ import org.etcdbench.core.result.ScenarioResult;
  * Finds what limits a test apart from the members' CPUs, so that CPU time cannot predict its
  * throughput. Each reason is a clause that can follow "because".
  */
-public final class OtherLimits {
+final class OtherLimits {
   /** These bottlenecks would remain on separate machines. */
   private static final Set<Cause.Kind> LASTING =
       EnumSet.of(Cause.Kind.SLOW_DISKS, Cause.Kind.DISTANT_MEMBERS);
@@ -34,12 +34,12 @@ public final class OtherLimits {
   private OtherLimits() {}
 
   /** Whether slow disks or distant members limited the row. */
-  public static boolean bySlowMembers(ScenarioResult row) {
+  static boolean bySlowMembers(ScenarioResult row) {
     return lasting(row).isPresent();
   }
 
   /** For an estimate from the row's own runs; empty if the CPUs were their limit. */
-  public static Optional<String> ofOwnRuns(ScenarioResult row) {
+  static Optional<String> ofOwnRuns(ScenarioResult row) {
     boolean cpuBound =
         kinds(row).anyMatch(kind -> kind == Cause.Kind.CPU || kind == Cause.Kind.LEADER_CPU);
     return lasting(row)
@@ -53,14 +53,14 @@ public final class OtherLimits {
    * @param slowDisk see {@link #bySlowDisk}. Writes then queue for the disk, so members handle them
    *     in batches even if the CPU is partly idle.
    */
-  public static Optional<String> ofOneCpuRuns(ScenarioResult onOneCpu, boolean slowDisk) {
+  static Optional<String> ofOneCpuRuns(ScenarioResult onOneCpu, boolean slowDisk) {
     boolean queued = slowDisk || onOneCpu.measuredRuns().stream().allMatch(OtherLimits::usedUpCpu);
     return invalid(onOneCpu)
         .or(() -> Optional.of("the members did not use up their CPU").filter(any -> !queued));
   }
 
   /** Whether a disk like this machine's would limit the writes of both sizes before a CPU does. */
-  public static boolean bySlowDisk(ScenarioResult base, ScenarioResult row) {
+  static boolean bySlowDisk(ScenarioResult base, ScenarioResult row) {
     // a wait for a shared CPU also prolongs syncs, but a quota is the bottleneck on any disk
     return Stream.of(base, row)
             .anyMatch(

@@ -6,13 +6,13 @@ import java.util.stream.Collectors;
 import org.etcdbench.core.result.Finding;
 
 /** The short descriptions of the findings that invalidate a test. */
-public final class ProblemWords {
+final class ProblemWords {
   private static final String SEPARATOR = ", ";
 
   private ProblemWords() {}
 
   /** A short description of a finding code. */
-  public static String of(Finding.Code code) {
+  static String of(Finding.Code code) {
     return switch (code) {
       case LITTLES_LAW -> "throughput and latency do not match";
       case GENERATOR_LIMITED -> "load generator too slow";
@@ -36,7 +36,7 @@ public final class ProblemWords {
   }
 
   /** Lists the descriptions; empty if there are no codes. */
-  public static String of(List<Finding.Code> codes) {
+  static String of(List<Finding.Code> codes) {
     return codes.stream().map(ProblemWords::of).collect(Collectors.joining(SEPARATOR));
   }
 }

@@ -7,10 +7,10 @@ import org.etcdbench.core.result.RequestError;
 import org.etcdbench.report.util.Results;
 
 /** The errors that made tests invalid. */
-public record RequestErrors(List<RequestError> errors) {
+record RequestErrors(List<RequestError> errors) {
   private static final int MAX_ERRORS = 2;
 
-  public static RequestErrors of(List<BenchResult> results) {
+  static RequestErrors of(List<BenchResult> results) {
     return new RequestErrors(
         Results.rows(results)
             .filter(row -> Results.has(row.verdict().findings(), Finding.Code.ERRORS))
@@ -21,7 +21,7 @@ public record RequestErrors(List<RequestError> errors) {
   }
 
   /** Each error with its remedy. */
-  public List<String> sentences() {
+  List<String> sentences() {
     return errors.stream()
         .map(
             error ->
@@ -34,7 +34,7 @@ public record RequestErrors(List<RequestError> errors) {
   }
 
   /** Whether the user must change something before running the tests again. */
-  public boolean haveRemedy() {
+  boolean haveRemedy() {
     return errors.stream().anyMatch(error -> error.remedy().isPresent());
   }
 }

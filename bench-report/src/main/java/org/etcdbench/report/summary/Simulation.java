@@ -13,7 +13,7 @@ import org.etcdbench.core.util.Words;
 import org.etcdbench.report.compare.SideNames;
 
 /** Says which delays were simulated, so that their cost is not attributed to etcd. */
-public final class Simulation {
+final class Simulation {
   private final String settings;
   private final int members;
 
@@ -24,7 +24,7 @@ public final class Simulation {
   }
 
   /** Such as {@code slow disks on m4 to m7}; empty if nothing was delayed. */
-  public static Optional<String> of(BenchResult result) {
+  static Optional<String> of(BenchResult result) {
     Simulation simulation = new Simulation(result);
     List<String> parts = new ArrayList<>();
     simulation.slowest("sync-delay").ifPresent(whom -> parts.add("slow disks on " + whom));
@@ -36,7 +36,7 @@ public final class Simulation {
   }
 
   /** The sentences that precede an answer; empty if no result has simulated delays. */
-  public static List<String> sentences(List<BenchResult> results) {
+  static List<String> sentences(List<BenchResult> results) {
     List<Optional<String>> delays = results.stream().map(Simulation::of).toList();
     if (Set.copyOf(delays).size() == 1) {
       return delays.get(0).map(common -> "Simulated: " + common + ".").stream().toList();

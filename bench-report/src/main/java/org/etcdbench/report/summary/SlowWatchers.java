@@ -12,11 +12,11 @@ import org.etcdbench.core.util.Units;
 import org.etcdbench.report.metric.Measured;
 
 /** Finds watchers that did not receive events at the rate of the writes. */
-public final class SlowWatchers {
+final class SlowWatchers {
   private SlowWatchers() {}
 
   /** The rows of a test's events that fell behind, although its writes did not. */
-  public static Stream<ScenarioResult> of(ScenarioResult test, Stream<ScenarioResult> rows) {
+  static Stream<ScenarioResult> of(ScenarioResult test, Stream<ScenarioResult> rows) {
     if (test.scenario().watched().isEmpty() || fellBehind(test)) {
       return Stream.empty();
     }
@@ -29,7 +29,7 @@ public final class SlowWatchers {
   }
 
   /** Describes the slowest watcher at the lowest rate that was too high. */
-  public static Optional<String> sentence(List<BenchResult> results) {
+  static Optional<String> sentence(List<BenchResult> results) {
     return results.stream()
         .map(BenchResult::scenarios)
         .flatMap(

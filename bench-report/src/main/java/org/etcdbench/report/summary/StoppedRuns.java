@@ -17,11 +17,11 @@ import org.etcdbench.report.util.Results;
  * Explains runs that were stopped for slow reads. Their figures are invalid, but their members'
  * timings are not.
  */
-public final class StoppedRuns {
+final class StoppedRuns {
   private StoppedRuns() {}
 
   /** Names the slow members; empty if there are none, or the runs ended before that was known. */
-  public static Optional<String> slowMembers(Comparison comparison) {
+  static Optional<String> slowMembers(Comparison comparison) {
     Predicate<Comparison.Row> earlier = EarlierResults.in(comparison);
     return ComparedRows.of(comparison)
         .filter(

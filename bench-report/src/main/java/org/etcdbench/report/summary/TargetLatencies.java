@@ -26,7 +26,7 @@ import org.etcdbench.report.util.Results;
  * Response times as a target sees them. Tables show only successes, but here a request that timed
  * out is slower than any limit.
  */
-public final class TargetLatencies {
+final class TargetLatencies {
   /** Ranks a timeout above every success. It is reported as infinite. */
   private static final long NEVER_NS = Duration.ofDays(365).toNanos();
 
@@ -39,7 +39,7 @@ public final class TargetLatencies {
    *
    * @param successes the pooled figures of the same iterations
    */
-  public TargetLatencies(Measured successes, List<IterationResult> iterations) {
+  TargetLatencies(Measured successes, List<IterationResult> iterations) {
     this(successes, iterations, false);
   }
 
@@ -59,7 +59,7 @@ public final class TargetLatencies {
         timeouts == 0 ? successes : ranked(iterations, (long) Math.ceil(timeouts * shareWithin));
   }
 
-  public static TargetLatencies of(ScenarioResult row) {
+  static TargetLatencies of(ScenarioResult row) {
     // a slow generator also delays watch events, whose own counts cannot show that
     List<Finding> findings = row.verdict().findings();
     return new TargetLatencies(
@@ -99,24 +99,24 @@ public final class TargetLatencies {
   }
 
   /** A response time in milliseconds; infinite if timeouts decide it, and NaN without data. */
-  public double ms(Metric metric) {
+  double ms(Metric metric) {
     double ns = metric.of(measured);
     boolean unbounded = ns >= NEVER_NS || (timeouts > 0 && metric.equals(Metrics.LATENCY_MEAN));
     return unbounded ? Double.POSITIVE_INFINITY : ns / Units.NS_PER_MS;
   }
 
   /** Whether there are enough requests for the metric. An unknown number is accepted. */
-  public boolean supports(Metric metric) {
+  boolean supports(Metric metric) {
     return !(measured.okCount() < metric.leastOk());
   }
 
   /** Whether the latencies would keep growing in a longer test, so that they meet no limit. */
-  public boolean fellBehind() {
+  boolean fellBehind() {
     return fellBehind;
   }
 
   /** Says why the figure can differ from the table's; begins with a comma, or is empty. */
-  public String remark() {
+  String remark() {
     return (fellBehind ? ", overloaded" : "")
         + (timeouts == 0 ? "" : ", " + Units.grouped((double) timeouts, 0) + " timed out");
   }

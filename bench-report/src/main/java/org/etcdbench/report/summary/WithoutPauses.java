@@ -20,12 +20,12 @@ import org.etcdbench.report.metric.Measured;
  * @param row the test or one of its parts
  * @param test see {@link PausedRun#testOf}
  */
-public record WithoutPauses(ScenarioResult row, ScenarioResult test) {
+record WithoutPauses(ScenarioResult row, ScenarioResult test) {
   /** In less time than this, the error of the pauses' length would decide the throughput. */
   private static final double MIN_ACTIVE_SHARE = 0.1;
 
   /** Whether the generator paused, and the requests that it left alone do not miss the target. */
-  public boolean couldMeet(Slo slo) {
+  boolean couldMeet(Slo slo) {
     if (row.measuredRuns().stream().allMatch(run -> paused(run).isEmpty())) {
       return false;
     }

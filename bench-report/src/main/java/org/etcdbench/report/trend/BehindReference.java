@@ -13,14 +13,14 @@ import org.etcdbench.report.util.Groups;
  * Finds the metrics in which the latest build is worse than its reference, by the gate's default
  * limits. A build that was slower from the first pair on has no change, but is no good news either.
  */
-public final class BehindReference {
+final class BehindReference {
   /** The gate's family-wise significance level for pairs. */
   private static final double ALPHA = 0.05;
 
   private BehindReference() {}
 
   /** The current series whose latest pair is beyond the limit. */
-  public static List<TrendSeries> of(Trend trend) {
+  static List<TrendSeries> of(Trend trend) {
     List<TrendSeries> paired =
         trend.series().stream()
             .filter(series -> series.paired() && series.current() && !series.points().isEmpty())

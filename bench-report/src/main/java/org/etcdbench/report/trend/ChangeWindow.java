@@ -9,20 +9,20 @@ import java.util.Optional;
  * @param before the last result that is clearly at the earlier level
  * @param after the first result that is clearly at the new level
  */
-public record ChangeWindow(End before, End after) {
+record ChangeWindow(End before, End after) {
 
   /** One of the two results. */
-  public record End(String resultId, Instant startedAt, Optional<String> gitSha) {}
+  record End(String resultId, Instant startedAt, Optional<String> gitSha) {}
 
   /** The part that two windows around the same result have in common. */
-  public ChangeWindow within(ChangeWindow other) {
+  ChangeWindow within(ChangeWindow other) {
     return new ChangeWindow(
         other.before.startedAt().isAfter(before.startedAt()) ? other.before : before,
         other.after.startedAt().isBefore(after.startedAt()) ? other.after : after);
   }
 
   /** The range in Git's notation, {@code good..bad}; empty unless two commits are known. */
-  public Optional<String> commits() {
+  Optional<String> commits() {
     return before
         .gitSha()
         .flatMap(good -> after.gitSha().map(bad -> good + ".." + bad))
@@ -30,7 +30,7 @@ public record ChangeWindow(End before, End after) {
   }
 
   /** Whether both results are known to be of the same commit. */
-  public boolean oneCommit() {
+  boolean oneCommit() {
     return before
         .gitSha()
         .flatMap(good -> after.gitSha().filter(bad -> sameCommit(good, bad)))

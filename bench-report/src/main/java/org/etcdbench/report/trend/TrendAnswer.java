@@ -30,17 +30,17 @@ import org.etcdbench.report.util.Groups;
  * @param remarks the most urgent first; at least one
  * @param rows all tests that are still measured
  */
-public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
+record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
   private static final DateTimeFormatter DAY =
       DateTimeFormatter.ofPattern("yyyy-MM-dd", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  public TrendAnswer {
+  TrendAnswer {
     remarks = List.copyOf(remarks);
     rows = List.copyOf(rows);
   }
 
   /** The status of a remark. */
-  public enum Badge {
+  enum Badge {
     /** A metric has a lasting regression. */
     WORSE,
     /** A metric may have changed, but more results are needed to confirm it. */
@@ -61,9 +61,9 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
   }
 
   /** A status and a short description of the change. */
-  public record Remark(Badge badge, String text) {}
+  record Remark(Badge badge, String text) {}
 
-  public static TrendAnswer of(Trend trend) {
+  static TrendAnswer of(Trend trend) {
     List<TrendRow> rows = rows(trend);
     List<Remark> remarks = new ArrayList<>();
     boolean afterLoss = false;
@@ -90,7 +90,7 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
   }
 
   /** The display name of a test, or its machine-readable name if it is no longer measured. */
-  public String nameOf(TrendSeries series) {
+  String nameOf(TrendSeries series) {
     return rows.stream()
         .filter(row -> row.bed().equals(series.bed()))
         .filter(row -> row.series().get(0).row().equals(series.row()))

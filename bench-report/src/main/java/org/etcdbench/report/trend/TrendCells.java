@@ -6,16 +6,16 @@ import org.etcdbench.core.util.Units;
 import org.etcdbench.report.metric.MetricNames;
 
 /** The headings and cells of a trend's summary table. */
-public final class TrendCells {
+final class TrendCells {
   private TrendCells() {}
 
   /** The heading of the cluster size; empty if no row shows one. */
-  public static String membersHeading(List<TrendRow> rows) {
+  static String membersHeading(List<TrendRow> rows) {
     return rows.stream().anyMatch(row -> !row.members().isEmpty()) ? "members" : "";
   }
 
   /** The name of the first row's latency metric, without a unit. */
-  public static Optional<String> latencyHeading(List<TrendRow> rows) {
+  static Optional<String> latencyHeading(List<TrendRow> rows) {
     return rows.get(0)
         .latency()
         .filter(series -> !series.paired())
@@ -23,7 +23,7 @@ public final class TrendCells {
   }
 
   /** The latest latency level in milliseconds. */
-  public static Optional<Double> latencyMs(TrendRow row) {
+  static Optional<Double> latencyMs(TrendRow row) {
     return row.latency()
         .filter(series -> !series.paired())
         .map(series -> series.latestLevel() / Units.NS_PER_MS);

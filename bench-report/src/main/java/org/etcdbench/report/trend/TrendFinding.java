@@ -16,7 +16,7 @@ import org.etcdbench.report.util.Groups;
  * @param index that of the first point after the change
  * @param pointsAfter how many results show it
  */
-public record TrendFinding(
+record TrendFinding(
     Badge badge,
     TrendRow row,
     TrendSeries series,
@@ -29,7 +29,7 @@ public record TrendFinding(
    * Groups the findings that began with the same result and have the same status and direction. The
    * most urgent group comes first, and then the latest.
    */
-  public static List<List<TrendFinding>> grouped(Trend trend, List<TrendRow> rows) {
+  static List<List<TrendFinding>> grouped(Trend trend, List<TrendRow> rows) {
     record Group(Badge badge, Instant startedAt, boolean worse) {}
     List<TrendSeries> notRecovered = trend.notRecovered();
     List<TrendFinding> all = new ArrayList<>();
@@ -115,20 +115,20 @@ public record TrendFinding(
     };
   }
 
-  public Instant startedAt() {
+  Instant startedAt() {
     return series.points().get(index).startedAt();
   }
 
-  public boolean worse() {
+  boolean worse() {
     return (series.metric().better() == Metric.Better.HIGHER) != (after > before);
   }
 
-  public double changePct() {
+  double changePct() {
     return Units.PERCENT * (after / before - 1);
   }
 
   /** The decimals of the change in percent: none, unless it would then be 0. */
-  public int decimals() {
+  int decimals() {
     return Math.abs(changePct()) < 0.95 ? 1 : 0;
   }
 }

@@ -15,13 +15,12 @@ import org.etcdbench.core.util.Units;
  * @param after the new level, or the value of the spike
  * @param finding the change or spike
  */
-public record TrendLine<T>(
-    TrendSeries series, TrendPoint point, double before, double after, T finding) {
+record TrendLine<T>(TrendSeries series, TrendPoint point, double before, double after, T finding) {
   private static final Comparator<TrendPoint> LATEST_FIRST =
       Comparator.comparing(TrendPoint::startedAt).thenComparing(TrendPoint::resultId).reversed();
 
   /** The changes of all series, latest first. */
-  public static List<TrendLine<TrendChange>> changes(Trend trend) {
+  static List<TrendLine<TrendChange>> changes(Trend trend) {
     List<TrendLine<TrendChange>> lines = new ArrayList<>();
     for (TrendSeries series : trend.series()) {
       for (TrendChange change : series.changes()) {
@@ -33,7 +32,7 @@ public record TrendLine<T>(
   }
 
   /** The spikes of all series, latest first. */
-  public static List<TrendLine<TrendSpike>> spikes(Trend trend) {
+  static List<TrendLine<TrendSpike>> spikes(Trend trend) {
     List<TrendLine<TrendSpike>> lines = new ArrayList<>();
     for (TrendSeries series : trend.series()) {
       for (TrendSpike spike : series.spikes()) {
@@ -45,7 +44,7 @@ public record TrendLine<T>(
   }
 
   /** The relative change, such as {@code +8.0%}. */
-  public String change() {
+  String change() {
     return Units.signedPercent(100 * (after / before - 1), 1);
   }
 }

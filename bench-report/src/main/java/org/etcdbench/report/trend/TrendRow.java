@@ -12,13 +12,13 @@ import org.etcdbench.report.metric.Metric;
  * @param members the cluster size; empty if all tests have the same size
  * @param series one for each metric
  */
-public record TrendRow(TestBed bed, String name, String members, List<TrendSeries> series) {
-  public TrendRow {
+record TrendRow(TestBed bed, String name, String members, List<TrendSeries> series) {
+  TrendRow {
     series = List.copyOf(series);
   }
 
   /** The latency series of the highest requested quantile; empty if there is none. */
-  public Optional<TrendSeries> latency() {
+  Optional<TrendSeries> latency() {
     return by(Metric.Unit.NS);
   }
 

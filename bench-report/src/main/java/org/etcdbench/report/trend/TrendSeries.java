@@ -124,7 +124,7 @@ public record TrendSeries(
   }
 
   /** The results between which the change or final spike at this index began. */
-  public ChangeWindow window(int index) {
+  ChangeWindow window(int index) {
     int[] comparable = stretches.comparableWith(index);
     List<Integer> starts = changesAmong(comparable).stream().map(TrendChange::index).toList();
     int from = starts.stream().filter(start -> start < index).reduce(0, Math::max);

@@ -5,7 +5,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /** Says where a change began: in which commits, or else between which dates. */
-public final class WindowText {
+final class WindowText {
   private static final DateTimeFormatter DAY =
       DateTimeFormatter.ofPattern("yyyy-MM-dd", Locale.ROOT).withZone(ZoneOffset.UTC);
   private static final DateTimeFormatter TIME =
@@ -13,7 +13,7 @@ public final class WindowText {
 
   private WindowText() {}
 
-  public static String sentence(ChangeWindow window) {
+  static String sentence(ChangeWindow window) {
     return "It began "
         + window.commits().map(range -> "in the commits " + range).orElseGet(() -> dates(window))
         + (window.oneCommit() ? ", while the commit stayed the same." : ".");

@@ -22,7 +22,7 @@ import org.etcdbench.report.util.ChangeFormat;
 import org.etcdbench.report.util.ComparedFigures;
 
 /** Labels and cells that the summary's tables and bars share. */
-public final class SummaryLabels {
+final class SummaryLabels {
   private static final int MAX_HEADING_WIDTH = 8;
 
   private SummaryLabels() {}

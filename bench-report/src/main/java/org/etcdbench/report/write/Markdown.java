@@ -3,7 +3,7 @@ package org.etcdbench.report.write;
 import java.util.regex.Pattern;
 
 /** Escapes text for GitHub and GitLab Markdown. */
-public final class Markdown {
+final class Markdown {
   private static final Pattern BLANKS = Pattern.compile("\\s+");
 
   /** The backslash and the delimiters of emphasis, code, links, cells and strikethrough. */
@@ -22,7 +22,7 @@ public final class Markdown {
    * Escapes markup and HTML in inline text, and replaces line breaks with spaces. Heading and list
    * markers at the start of a line are not escaped.
    */
-  public static String escape(String text) {
+  static String escape(String text) {
     String line = BLANKS.matcher(text).replaceAll(" ").strip();
     String html = line.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     String marked = MARKUP.matcher(html).replaceAll("\\\\$0");
@@ -30,7 +30,7 @@ public final class Markdown {
   }
 
   /** Wraps lines in a fenced code block. The input must end with a newline. */
-  public static String preformatted(String lines) {
+  static String preformatted(String lines) {
     int longest =
         BACKTICKS.matcher(lines).results().mapToInt(run -> run.group().length()).max().orElse(0);
     String fence = "`".repeat(Math.max(SHORTEST_FENCE, longest + 1));
@@ -43,7 +43,7 @@ public final class Markdown {
    * @param summary plain text
    * @param content Markdown that ends with a newline
    */
-  public static String details(String summary, String content) {
+  static String details(String summary, String content) {
     return "<details>\n<summary>" + escape(summary) + "</summary>\n\n" + content + "\n</details>\n";
   }
 }

@@ -7,12 +7,12 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** Builds a GitHub Markdown table from plain-text cells. Not thread-safe. */
-public final class MarkdownTable {
+final class MarkdownTable {
   private final List<Column> columns;
   private final List<Row> rows = new ArrayList<>();
 
   /** Creates a table with at least one column. */
-  public MarkdownTable(List<Column> columns) {
+  MarkdownTable(List<Column> columns) {
     if (columns.isEmpty()) {
       throw new IllegalArgumentException("columns must not be empty");
     }
@@ -20,7 +20,7 @@ public final class MarkdownTable {
   }
 
   /** A column with a plain-text header. */
-  public record Column(String header, Align align) {
+  record Column(String header, Align align) {
     public Column {
       Objects.requireNonNull(header, "header is null");
       Objects.requireNonNull(align, "align is null");
@@ -28,7 +28,7 @@ public final class MarkdownTable {
   }
 
   /** The alignment of a column. */
-  public enum Align {
+  enum Align {
     LEFT(":--"),
     RIGHT("--:");
 
@@ -40,7 +40,7 @@ public final class MarkdownTable {
   }
 
   /** The font style of a row: plain, italic or bold. */
-  public enum Style {
+  enum Style {
     PLAIN(""),
     EMPHASIZED("*"),
     STRONG("**");
@@ -54,7 +54,7 @@ public final class MarkdownTable {
 
   private record Row(Style style, List<String> cells) {}
 
-  public void add(Style style, List<String> cells) {
+  void add(Style style, List<String> cells) {
     if (cells.size() != columns.size()) {
       throw new IllegalArgumentException(
           "a row must have " + columns.size() + " cells, got: " + cells.size());
@@ -62,7 +62,7 @@ public final class MarkdownTable {
     rows.add(new Row(style, List.copyOf(cells)));
   }
 
-  public void write(Appendable out) throws IOException {
+  void write(Appendable out) throws IOException {
     writeLine(columns.stream().map(column -> Markdown.escape(column.header())).toList(), out);
     writeLine(columns.stream().map(column -> column.align().rule).toList(), out);
     for (Row row : rows) {

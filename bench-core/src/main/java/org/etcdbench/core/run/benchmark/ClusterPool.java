@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * one. Existing clusters are never pooled, so their keys are deleted after each test. Simultaneous
  * runs may call {@link #take} from their own threads.
  */
-public final class ClusterPool {
+final class ClusterPool {
   private final Session session;
   private final Optional<ClusterProvider> oneCpu;
   private final FreshMembers fresh;
@@ -40,7 +40,7 @@ public final class ClusterPool {
    *
    * @param oneCpu starts the clusters of extra runs on one CPU
    */
-  public ClusterPool(Session session, Optional<ClusterProvider> oneCpu, FreshMembers fresh) {
+  ClusterPool(Session session, Optional<ClusterProvider> oneCpu, FreshMembers fresh) {
     this.session = session;
     this.oneCpu = oneCpu;
     this.fresh = fresh;
@@ -54,8 +54,7 @@ public final class ClusterPool {
    * @param place the run's position on the cluster; null if it cannot be shared
    * @param left the cluster's latest snapshot; null if the run must take one
    */
-  public record Loan(
-      HeldCluster held, @Nullable SharedCluster place, @Nullable ClusterSnapshot left) {
+  record Loan(HeldCluster held, @Nullable SharedCluster place, @Nullable ClusterSnapshot left) {
     Cluster cluster() {
       return held.cluster();
     }
@@ -66,7 +65,7 @@ public final class ClusterPool {
    *
    * @return the cluster, which is already closed unless it is managed
    */
-  public Cluster prepare(RunOrder.Entry first) throws ClusterException, InterruptedException {
+  Cluster prepare(RunOrder.Entry first) throws ClusterException, InterruptedException {
     Loan loan = open(first);
 
     if (loan.cluster().managed()) {
@@ -138,7 +137,7 @@ public final class ClusterPool {
    *
    * @return false if the caller must close the cluster
    */
-  public boolean keep(RunOrder.Entry entry, Loan loan, RunResult run, boolean reusesCluster) {
+  boolean keep(RunOrder.Entry entry, Loan loan, RunResult run, boolean reusesCluster) {
     SharedCluster place = loan.place();
     if (!reusesCluster
         || place == null
@@ -152,7 +151,7 @@ public final class ClusterPool {
   }
 
   /** Closes all pooled clusters. */
-  public void closeAfter(Exception failure) {
+  void closeAfter(Exception failure) {
     kept.values().forEach(waiting -> waiting.held().closeAfter(failure));
     kept.clear();
   }

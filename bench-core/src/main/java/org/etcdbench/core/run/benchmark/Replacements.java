@@ -73,7 +73,7 @@ public final class Replacements {
   }
 
   /** Runs on one CPU are never replaced: the generator does not affect CPU time per request. */
-  public boolean availableFor(RunOrder.Turn turn) {
+  boolean availableFor(RunOrder.Turn turn) {
     return !turn.oneCpu()
         && turn.entries().stream()
             .map(RunOrder.Entry::scenario)
@@ -84,7 +84,7 @@ public final class Replacements {
    * Why each attempt of a turn must be replaced; empty to keep them. Simultaneous runs are replaced
    * together, so that they stay paired. Any finding about a cluster keeps all of them.
    */
-  public Map<RunTask, Finding> reasons(List<RunTask> tasks) {
+  Map<RunTask, Finding> reasons(List<RunTask> tasks) {
     if (tasks.stream().anyMatch(RunTask::endedEarly)) {
       return Map.of();
     }

@@ -27,7 +27,7 @@ import org.etcdbench.core.scenario.ScenarioKey;
  * clusters, it is cluster by cluster, and the reversal also means that no test always inherits the
  * data of the others.
  */
-public final class RunOrder {
+final class RunOrder {
 
   /**
    * One run.
@@ -36,7 +36,7 @@ public final class RunOrder {
    * @param unlimited whether its members are exempt from the provider's CPU share
    * @param oneCpu whether it is an extra run with all sizes on one CPU
    */
-  public record Entry(Scenario scenario, int run, boolean unlimited, boolean oneCpu) {
+  record Entry(Scenario scenario, int run, boolean unlimited, boolean oneCpu) {
 
     /** Equal for runs that can use the same cluster. */
     ClusterKey cluster() {
@@ -49,11 +49,11 @@ public final class RunOrder {
   }
 
   /** Identifies a cluster that the tests of a repetition can share. */
-  public record ClusterKey(
+  record ClusterKey(
       int run, int members, boolean unlimited, boolean oneCpu, Optional<Database> database) {}
 
   /** Runs that take place at the same time, each on its own cluster. */
-  public record Turn(List<Entry> entries) {
+  record Turn(List<Entry> entries) {
 
     /** The number of the repetition, from 1. */
     public int run() {
@@ -85,7 +85,7 @@ public final class RunOrder {
   }
 
   /** The turns of one repetition, which is counted from 1. */
-  public static List<Turn> of(PlannedRuns repetitions, int run, Optional<MemberCpus> cpus) {
+  static List<Turn> of(PlannedRuns repetitions, int run, Optional<MemberCpus> cpus) {
     boolean fresh = repetitions.plan().freshMembers() == FreshMembers.TEST;
     // the extra runs go first, because the generator is compiled meanwhile on another CPU
     return Stream.of(

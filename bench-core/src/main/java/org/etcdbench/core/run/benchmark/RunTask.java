@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * One run, from acquiring its cluster to its last iteration. Stores failures instead of throwing
  * them, because it may run on its own thread.
  */
-public final class RunTask {
+final class RunTask {
 
   private final Plan plan;
   private final Session session;
@@ -38,7 +38,7 @@ public final class RunTask {
    *
    * @param next the run that will reuse this run's cluster, if any
    */
-  public RunTask(
+  RunTask(
       Plan plan,
       Session session,
       ClusterPool pool,
@@ -86,12 +86,12 @@ public final class RunTask {
     }
   }
 
-  public RunOrder.Entry entry() {
+  RunOrder.Entry entry() {
     return entry;
   }
 
   /** Whether the next run will reuse this run's cluster. */
-  public boolean reusesCluster() {
+  boolean reusesCluster() {
     return loan != null && ClusterPool.reusesCluster(loan, entry, next);
   }
 
@@ -103,12 +103,12 @@ public final class RunTask {
   }
 
   /** Returns the measurements; empty if the run failed. */
-  public Optional<MeasuredRun> measured() {
+  Optional<MeasuredRun> measured() {
     return Optional.ofNullable(measured);
   }
 
   /** The last save of a long run that failed; empty for any other run. */
-  public Optional<MeasuredRun> savedBeforeFailure() {
+  Optional<MeasuredRun> savedBeforeFailure() {
     return measured == null ? inProgress.saved(entry.scenario()) : Optional.empty();
   }
 
@@ -117,7 +117,7 @@ public final class RunTask {
   }
 
   /** Returns the measurements, or throws the stored failure. */
-  public MeasuredRun result() throws ClusterException, InterruptedException {
+  MeasuredRun result() throws ClusterException, InterruptedException {
     if (failure instanceof ClusterException cluster) {
       throw cluster;
     }
@@ -131,14 +131,14 @@ public final class RunTask {
   }
 
   /** Transfers ownership of the cluster to the caller. */
-  public ClusterPool.Loan releaseCluster() {
+  ClusterPool.Loan releaseCluster() {
     ClusterPool.Loan released = Objects.requireNonNull(loan);
     loan = null;
     return released;
   }
 
   /** Closes the cluster unless it was released. */
-  public void closeAfter(Exception cause) {
+  void closeAfter(Exception cause) {
     if (loan != null) {
       releaseCluster().held().closeAfter(cause);
     }

@@ -15,7 +15,7 @@ import org.etcdbench.core.run.scenario.RunProgress;
 import org.etcdbench.core.scenario.Scenario;
 
 /** Reports the result so far while the runs of one turn are being measured. Thread-safe. */
-public final class RunsInProgress {
+final class RunsInProgress {
   private final MeasuredRows ended;
   private final Function<List<ScenarioResult>, BenchResult> result;
   private final RunListener listener;
@@ -27,7 +27,7 @@ public final class RunsInProgress {
    * @param ended the earlier runs, which do not change during the turn
    * @param result makes a partial result of rows
    */
-  public RunsInProgress(
+  RunsInProgress(
       MeasuredRows ended,
       Function<List<ScenarioResult>, BenchResult> result,
       RunListener listener) {

@@ -11,7 +11,7 @@ import org.etcdbench.core.run.scenario.MeasuredRun;
  * Measures the runs of a turn at the same time, so that noise on the machine affects all of them
  * equally (Bulej et al., "Duet benchmarking", ICPE 2020). The first run uses the calling thread.
  */
-public final class SimultaneousRuns {
+final class SimultaneousRuns {
 
   /**
    * A run and where it reports.
@@ -19,13 +19,13 @@ public final class SimultaneousRuns {
    * @param position of the run among all runs of its benchmark, from 1
    * @param total number of all runs of its benchmark
    */
-  public record Slot(RunTask task, RunListener listener, int position, int total) {}
+  record Slot(RunTask task, RunListener listener, int position, int total) {}
 
   private final List<Slot> slots;
   private final List<RunTask> tasks;
   private final List<DeferredListener> deferred;
 
-  public SimultaneousRuns(List<Slot> slots) {
+  SimultaneousRuns(List<Slot> slots) {
     this.slots = List.copyOf(slots);
     this.tasks = slots.stream().map(Slot::task).toList();
     this.deferred = slots.stream().map(slot -> new DeferredListener(slot.listener())).toList();
@@ -36,7 +36,7 @@ public final class SimultaneousRuns {
    *
    * @param isolated whether the runs are not supposed to slow each other
    */
-  public void measure(boolean isolated) {
+  void measure(boolean isolated) {
     Lockstep lockstep = tasks.size() == 1 ? Lockstep.alone() : new Lockstep(tasks.size());
     Slot first = slots.get(0);
     if (tasks.size() > 1) {
@@ -85,7 +85,7 @@ public final class SimultaneousRuns {
   }
 
   /** Delivers a run's deferred events to the listener. */
-  public void report(RunTask task) {
+  void report(RunTask task) {
     deferred.get(tasks.indexOf(task)).replay();
   }
 }

@@ -9,14 +9,14 @@ import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
 
 /** How far a load may fill members' databases. */
-public final class Headroom {
+final class Headroom {
   private Headroom() {}
 
   /**
    * The database size at which a load must stop, by member name. Empty for a managed cluster, where
    * filling the database is harmless and may be the purpose of the test.
    */
-  public static Map<String, Long> stopAtBytes(Cluster cluster, ClusterSnapshot before) {
+  static Map<String, Long> stopAtBytes(Cluster cluster, ClusterSnapshot before) {
     return cluster.managed()
         ? new HashMap<>(cluster.limitsWithoutQuota())
         : limits(cluster.limitsWithoutQuota(), before, cluster.stopAtQuotaPct());
@@ -55,7 +55,7 @@ public final class Headroom {
   }
 
   /** Returns the smallest remaining database space of any member; empty if unknown. */
-  public static OptionalLong freeBytes(ClusterSnapshot before, Map<String, Long> stopAtBytes) {
+  static OptionalLong freeBytes(ClusterSnapshot before, Map<String, Long> stopAtBytes) {
     return before.members().stream()
         .filter(member -> stopAtBytes.containsKey(member.name()))
         .mapToLong(

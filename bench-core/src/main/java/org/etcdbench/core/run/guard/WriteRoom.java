@@ -20,7 +20,7 @@ import org.etcdbench.core.util.Units;
  * because sizes are polled and include only committed data. Confined to the thread that drives the
  * load.
  */
-public final class WriteRoom {
+final class WriteRoom {
   /** etcd's commit interval of 100 ms, plus a margin for late commits. */
   private static final Duration UNCOMMITTED = Duration.ofMillis(250);
 
@@ -47,7 +47,7 @@ public final class WriteRoom {
    *
    * @param sent supplies the number of requests sent so far
    */
-  public WriteRoom(Time time, Scenario scenario, ClusterWatch watch, LongSupplier sent) {
+  WriteRoom(Time time, Scenario scenario, ClusterWatch watch, LongSupplier sent) {
     this.time = time;
     this.scenario = scenario;
     this.watch = watch;
@@ -61,7 +61,7 @@ public final class WriteRoom {
    *
    * @param freeBytes the smallest remaining database space of any member
    */
-  public static void require(Scenario scenario, long freeBytes) throws ClusterException {
+  static void require(Scenario scenario, long freeBytes) throws ClusterException {
     double keys = ScenarioWrites.before(scenario);
     boolean custom = scenario.custom();
     double first =
@@ -90,7 +90,7 @@ public final class WriteRoom {
    * Stops the loads if their writes since the watch's last reading could fill a database. They
    * share one watch, and thus the remaining space.
    */
-  public static void lookTogether(List<WriteRoom> loads) {
+  static void lookTogether(List<WriteRoom> loads) {
     Optional<Room> room = loads.isEmpty() ? Optional.empty() : loads.get(0).watch.room();
     if (room.isEmpty()) {
       return;

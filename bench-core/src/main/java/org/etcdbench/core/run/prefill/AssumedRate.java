@@ -5,7 +5,7 @@ import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
 
 /** A rate that a test reaches even on a small cluster, and that its prefill may therefore use. */
-public final class AssumedRate {
+final class AssumedRate {
   private static final double PUT_MS = 1.0;
   private static final double PUT_MS_PER_MEMBER = 0.3;
   private static final double RANGE_MS = 0.6;
@@ -18,7 +18,7 @@ public final class AssumedRate {
   private AssumedRate() {}
 
   /** Returns requests per second. */
-  public static double perSec(Scenario scenario) {
+  static double perSec(Scenario scenario) {
     boolean put = scenario.writes();
     double requestMs = put ? PUT_MS + PUT_MS_PER_MEMBER * scenario.members() : RANGE_MS;
     double mostReads = MAX_RANGES_PER_SEC / (1 + scenario.listed().orElse(0) / KEYS_LIKE_A_RANGE);

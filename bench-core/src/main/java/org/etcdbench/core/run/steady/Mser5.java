@@ -15,7 +15,7 @@ import java.util.Arrays;
  * an eighth of the total; a minimum of 5 falsely rejected 3% of flat 9-minute series. This stage
  * therefore never rejects recordings shorter than 205 s.
  */
-public final class Mser5 {
+final class Mser5 {
   private static final int BATCH_SECONDS = 5;
   private static final int MIN_KEPT = 5;
   private static final int MIN_KEPT_BEYOND_HALF = 20;
@@ -28,7 +28,7 @@ public final class Mser5 {
    *
    * @param perSecond one value a second; NaN where there is none
    */
-  public static Trim trim(double[] perSecond) {
+  static Trim trim(double[] perSecond) {
     double[] batches = batchMeans(perSecond);
     int cutSeconds = BATCH_SECONDS * best(batches);
     return 2 * cutSeconds > perSecond.length ? new Trim.NoSteadyState() : new Trim.Cut(cutSeconds);

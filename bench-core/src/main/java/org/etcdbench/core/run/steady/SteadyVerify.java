@@ -7,7 +7,7 @@ package org.etcdbench.core.run.steady;
  * repeating sawtooth passes; a growing database that slows down does not. The inputs are medians of
  * up to 720 bins, normally 5 s wide.
  */
-public final class SteadyVerify {
+final class SteadyVerify {
   private SteadyVerify() {}
 
   /**
@@ -15,7 +15,7 @@ public final class SteadyVerify {
    *
    * @param tolerance above 0, below 1
    */
-  public static Finding check(SteadySeries remainder, double tolerance) {
+  static Finding check(SteadySeries remainder, double tolerance) {
     DriftRule.checkTolerance(tolerance);
     int seconds = remainder.seconds();
     return seconds < DriftRule.MIN_SECONDS

@@ -1,7 +1,7 @@
 package org.etcdbench.core.run.steady;
 
 /** Where the initial transient of a recording ends. */
-public sealed interface Trim {
+sealed interface Trim {
 
   /**
    * A transient that can be trimmed.

@@ -27,13 +27,13 @@ import org.etcdbench.core.workload.WorkerShare;
 import org.etcdbench.core.workload.Workload;
 
 /** A secondary worker's share of one run. Connections stay open between iterations. */
-public final class SecondaryWorkerLoad implements AutoCloseable {
+final class SecondaryWorkerLoad implements AutoCloseable {
   private final LoadWatch watch;
   private final ActiveLoad load;
   private final TlsChoice tls;
 
   /** Connects over this driver, which is closed with the load, or at once if connecting fails. */
-  public SecondaryWorkerLoad(
+  SecondaryWorkerLoad(
       Order first, WorkerShare share, Driver driver, TlsChoice tls, ControlPlane control, Time time)
       throws ClusterException, InterruptedException {
     SharedLoad shared = first.load();
@@ -69,7 +69,7 @@ public final class SecondaryWorkerLoad implements AutoCloseable {
   }
 
   /** Runs this worker's share of an iteration and reports the result. */
-  public void execute(Order order, Round round) throws ClusterException, InterruptedException {
+  void execute(Order order, Round round) throws ClusterException, InterruptedException {
     if (!load.pinned().equals(order.pinned())) {
       load.connect(order.pinned());
     }

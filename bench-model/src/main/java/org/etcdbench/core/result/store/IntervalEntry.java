@@ -13,11 +13,11 @@ import org.HdrHistogram.Histogram;
  * @param length above 0, at most {@link #LONGEST}; the log keeps milliseconds
  * @param histogram values in nanoseconds; copied, so that the recorder may reuse its own
  */
-public record IntervalEntry(String tag, Instant start, Duration length, Histogram histogram) {
+record IntervalEntry(String tag, Instant start, Duration length, Histogram histogram) {
   /** Longer intervals would hide what happens within them. */
-  public static final Duration LONGEST = Duration.ofSeconds(1);
+  static final Duration LONGEST = Duration.ofSeconds(1);
 
-  public IntervalEntry {
+  IntervalEntry {
     IntervalTag.check(tag);
     Objects.requireNonNull(start, "start is null");
     if (length.isNegative() || length.isZero() || length.compareTo(LONGEST) > 0) {

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** Thrown when a file or directory is not a result that this version can read. */
-public final class ResultFormatException extends IOException {
+final class ResultFormatException extends IOException {
   private static final long serialVersionUID = 1;
 
   ResultFormatException(Path file, String reason) {

@@ -231,7 +231,7 @@ public final class ResultStore implements Closeable {
    * Appends to {@code latency.hlog.partial} without syncing, creating it on the first call. Nothing
    * is appended on failure.
    */
-  public synchronized void appendIntervals(List<IntervalEntry> entries) throws IOException {
+  synchronized void appendIntervals(List<IntervalEntry> entries) throws IOException {
     checkOpen();
     log(startedAt).append(entries);
   }

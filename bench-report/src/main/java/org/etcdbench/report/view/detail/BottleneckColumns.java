@@ -19,13 +19,13 @@ import java.util.function.ToDoubleFunction;
 import org.etcdbench.core.result.Indicator;
 
 /** Columns for resource usage and the steps of a write, as medians across runs. */
-public final class BottleneckColumns {
+final class BottleneckColumns {
   private static final double KIB = 1024;
   private static final String QUORUM =
       "mean WAL sync time plus round trip of the follower that completes the quorum";
 
   /** All columns, in the order of a request's path through the cluster. */
-  public static final List<RowColumn> ALL =
+  static final List<RowColumn> ALL =
       List.of(
           column(
               "host CPU",

@@ -13,17 +13,16 @@ import org.etcdbench.report.metric.Metrics;
  * @param heading the heading in HTML, with the unit
  * @param metric what the column shows
  */
-public record FigureColumn(String name, String heading, Metric metric) {
-  public static final FigureColumn OFFERED =
-      new FigureColumn("offered", "offered/s", Metrics.OFFERED);
-  public static final FigureColumn QPS = new FigureColumn("qps", "requests/s", Metrics.QPS);
-  public static final FigureColumn MEAN = ms("mean", Metrics.LATENCY_MEAN);
-  public static final FigureColumn P50 = ms("p50", Metrics.LATENCY_P50);
-  public static final FigureColumn P99 = ms("p99", Metrics.LATENCY_P99);
-  public static final FigureColumn P999 = ms("p99.9", Metrics.LATENCY_P999);
+record FigureColumn(String name, String heading, Metric metric) {
+  static final FigureColumn OFFERED = new FigureColumn("offered", "offered/s", Metrics.OFFERED);
+  static final FigureColumn QPS = new FigureColumn("qps", "requests/s", Metrics.QPS);
+  static final FigureColumn MEAN = ms("mean", Metrics.LATENCY_MEAN);
+  static final FigureColumn P50 = ms("p50", Metrics.LATENCY_P50);
+  static final FigureColumn P99 = ms("p99", Metrics.LATENCY_P99);
+  static final FigureColumn P999 = ms("p99.9", Metrics.LATENCY_P999);
 
   /** All columns, in display order. */
-  public static final List<FigureColumn> ALL = List.of(OFFERED, QPS, MEAN, P50, P99, P999);
+  static final List<FigureColumn> ALL = List.of(OFFERED, QPS, MEAN, P50, P99, P999);
 
   private static FigureColumn ms(String name, Metric metric) {
     return new FigureColumn(name, name + " (ms)", metric);
@@ -35,12 +34,12 @@ public record FigureColumn(String name, String heading, Metric metric) {
   }
 
   /** The value in the column's unit; NaN if there are too few requests. */
-  public double value(Measured measured) {
+  double value(Measured measured) {
     return metric.ifSupported(measured) / (isLatency() ? Units.NS_PER_MS : 1);
   }
 
   /** The value, rounded independently of the other rows; empty if there is none. */
-  public String cell(Measured measured) {
+  String cell(Measured measured) {
     return isLatency() ? Units.ms(value(measured)) : Units.number(value(measured));
   }
 }

@@ -22,9 +22,9 @@ import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 
 /** Columns for the load generator's resource usage and its share of the response time. */
-public final class GeneratorColumns {
+final class GeneratorColumns {
   /** The components of response time: service time and send delay. */
-  public static final List<RowColumn> TIMES =
+  static final List<RowColumn> TIMES =
       List.of(
           of("service p99", "ms", 3, COMPARED, ms(SERVICE_P99), "time from send to response"),
           of(
@@ -37,7 +37,7 @@ public final class GeneratorColumns {
           of("delay max", "ms", 3, ALL, ms(START_DELAY_MAX), "longest send delay"));
 
   /** Applies only to open loads, whose requests can wait for the in-flight limit. */
-  public static final RowColumn WAITED =
+  static final RowColumn WAITED =
       of(
           "waited",
           "%",
@@ -47,7 +47,7 @@ public final class GeneratorColumns {
           "requests delayed by the in-flight limit");
 
   /** The generator's CPU usage, pauses and request count check. */
-  public static final List<RowColumn> COST =
+  static final List<RowColumn> COST =
       List.of(
           of(
               "CPU/req",

@@ -13,7 +13,7 @@ import org.etcdbench.core.util.Units;
  * @param place the formats that show the column
  * @param value extracts a row's value; NaN if there is none
  */
-public record RowColumn(
+record RowColumn(
     String name,
     String unit,
     String meaning,
@@ -22,7 +22,7 @@ public record RowColumn(
     ToDoubleFunction<Row> value) {
 
   /** The formats that show a column. */
-  public enum Place {
+  enum Place {
     /** Only the HTML page, which has more room. */
     PAGE,
     /** All formats. */
@@ -32,12 +32,12 @@ public record RowColumn(
   }
 
   /** The figure of a row; empty where it has none. */
-  public String cell(Row row) {
+  String cell(Row row) {
     return Units.fixed(value.applyAsDouble(row), digits);
   }
 
   /** Whether text formats show the column. */
-  public boolean inTexts() {
+  boolean inTexts() {
     return place != Place.PAGE;
   }
 }
