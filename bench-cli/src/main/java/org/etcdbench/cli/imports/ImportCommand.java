@@ -36,7 +36,7 @@ import org.etcdbench.imports.ImportedFile;
 import org.etcdbench.imports.ImportedResult;
 import org.etcdbench.imports.Importer;
 import org.etcdbench.imports.UnknownWord;
-import org.etcdbench.report.format.KeptResultJson;
+import org.etcdbench.report.export.KeptResultJson;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.util.ImportedVariant;

@@ -33,7 +33,7 @@ import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.util.ShellWords;
-import org.etcdbench.report.format.KeptResultJson;
+import org.etcdbench.report.export.KeptResultJson;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.runner.Experiment;
 import org.etcdbench.runner.Fork;

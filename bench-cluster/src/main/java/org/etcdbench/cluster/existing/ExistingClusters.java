@@ -75,7 +75,7 @@ public final class ExistingClusters implements ClusterProvider {
     this(settings, access, facts, time, leftovers, GrowthAdvice.GENERAL);
   }
 
-  /** Internal: creates a provider with specific advice for a run that writes too much. */
+  /** Creates a provider with specific advice for a run that writes too much. */
   public ExistingClusters(
       ExistingSettings settings,
       Access access,

@@ -10,7 +10,7 @@ import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.export.AnswerJson;
-import org.etcdbench.report.format.KeptResultJson;
+import org.etcdbench.report.export.KeptResultJson;
 import org.etcdbench.report.summary.HeadlineChange;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.Targets;

@@ -15,6 +15,7 @@ import org.etcdbench.report.disturb.DisturbComparison;
 import org.etcdbench.report.disturb.DisturbJson;
 import org.etcdbench.report.disturb.StorageComparison;
 import org.etcdbench.report.disturb.StorageJson;
+import org.etcdbench.report.export.KeptResultJson;
 import org.etcdbench.report.gate.Gate;
 import org.etcdbench.report.gate.GateAnswer;
 import org.etcdbench.report.gate.GateReport;

@@ -1,11 +1,10 @@
-package org.etcdbench.report.format;
+package org.etcdbench.report.export;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Locale;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.report.export.AnswerJson;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.write.JsonText;
 
