@@ -467,6 +467,24 @@ public final class Bench {
    * @throws BenchException if the run fails, or the thread is interrupted
    */
   public List<Prediction> predict(ScaleOut change) {
+    return measureWrites(change).predict(change);
+  }
+
+  /**
+   * Measures as {@link #predict} does, and lists the options for a cluster with slow members.
+   *
+   * @return see {@link Result#options}
+   * @throws IllegalArgumentException if a setting or a target is invalid, or no test sends {@code
+   *     put} to the leader
+   * @throws BenchException if the run fails, or the thread is interrupted
+   */
+  public List<ClusterOption> options(String... targets) {
+    // refuses a target before the cluster gets any load
+    ClusterOption.targets(targets);
+    return measureWrites(ScaleOut.change()).options(targets);
+  }
+
+  private Result measureWrites(ScaleOut change) {
     Bench bench = (settings.hasProfile() ? this : profile("writes")).allMembers();
     Safety safety = settings.placement().safety();
     if (!settings.placement().isManaged()
@@ -482,8 +500,7 @@ public final class Bench {
     return bench
         .checkedBy((launch, runner) -> change.check(runner))
         .execute(RunMethod.PREDICT, newRuns())
-        .get(0)
-        .predict(change);
+        .get(0);
   }
 
   /**

@@ -120,7 +120,7 @@ public record Prediction(
         : "the interval includes the limit";
   }
 
-  private static Estimate estimate(Forecast.Range range) {
+  static Estimate estimate(Forecast.Range range) {
     return new Estimate(range.value(), range.low(), range.high());
   }
 

@@ -26,9 +26,11 @@ import org.etcdbench.report.format.Views;
 import org.etcdbench.report.gate.GateBaseline;
 import org.etcdbench.report.gate.GateRefusal;
 import org.etcdbench.report.gate.StartSpreads;
+import org.etcdbench.report.scaleout.Adviser;
 import org.etcdbench.report.scaleout.Forecast;
 import org.etcdbench.report.scaleout.Forecaster;
 import org.etcdbench.report.scaleout.MembershipPlan;
+import org.etcdbench.report.scaleout.NewMembers;
 import org.etcdbench.report.scaleout.SavedForecast;
 import org.etcdbench.report.summary.HeadlineChange;
 import org.etcdbench.report.summary.Objective;
@@ -346,8 +348,8 @@ public final class Result {
 
   /**
    * Predicts latencies after a change of membership, as {@code etcd-bench predict} does. For a
-   * saved result of an existing cluster, the prediction is kept for {@code compare}, and leads its
-   * reports.
+   * saved result of an existing cluster, the prediction is kept for {@code compare}, and the first
+   * one leads its reports.
    *
    * @return one prediction for each test and size, starting with the lightest load; two for a size
    *     if it matters whether new members are fast or slow
@@ -358,14 +360,36 @@ public final class Result {
   public List<Prediction> predict(ScaleOut scaleOut) {
     MembershipPlan plan = scaleOut.planFor(details);
     Forecast forecast = Forecaster.predict(details, plan);
-    directory.ifPresent(
-        saved ->
-            PredictionStore.add(
-                saved,
-                details,
-                new SavedForecast(forecast, List.of()),
-                new LogListener()::warning));
+    save(new SavedForecast(forecast, List.of()));
     return Prediction.of(details, forecast, Forecaster.remarksOfEachSize(details, plan));
+  }
+
+  /**
+   * Lists the options for a cluster with slow or distant members, as {@code etcd-bench predict}
+   * does without a plan. They are saved like a {@linkplain #predict prediction}.
+   *
+   * @param targets such as {@code mean<10ms}; the recommendation is among those that meet them
+   * @return the present cluster, and then the changes; empty if no member is slow
+   * @throws IllegalArgumentException if the result has no valid test of puts to the leader with the
+   *     metrics of all members, or a target is not for the mean, p99 or qps of puts
+   */
+  public List<ClusterOption> options(String... targets) {
+    SavedForecast answer =
+        Adviser.answer(
+            details,
+            MembershipPlan.of(List.of(), NewMembers.EQUAL),
+            ClusterOption.targets(targets));
+    if (answer.advice().isEmpty()) {
+      throw new IllegalArgumentException(
+          "cannot tell whether a member is slow: the largest cluster has no valid test of puts to the leader without a CPU quota; measure it with Bench.options()");
+    }
+    answer.withOptions().ifPresent(any -> save(answer));
+    return answer.advice().get().options().stream().map(ClusterOption::of).toList();
+  }
+
+  private void save(SavedForecast answer) {
+    directory.ifPresent(
+        saved -> PredictionStore.add(saved, details, answer, new LogListener()::warning));
   }
 
   /** Returns the full contents of {@code run.json}. */
@@ -418,7 +442,7 @@ public final class Result {
           StringBuilder text = new StringBuilder();
           Optional<SavedForecast> forecast =
               directory.flatMap(
-                  saved -> PredictionStore.newest(saved, details, new LogListener()::warning));
+                  saved -> PredictionStore.first(saved, details, new LogListener()::warning));
           PredictionStore.leading(ReportFormats.byName(format), forecast).write(details, text);
           return text.toString();
         });

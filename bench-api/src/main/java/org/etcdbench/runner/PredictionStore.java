@@ -32,25 +32,34 @@ public final class PredictionStore {
   private PredictionStore() {}
 
   /**
-   * Saves a forecast from the result in this directory, and puts it first in the reports there,
-   * unless the result's members were managed.
+   * Saves a forecast from the result in this directory, unless its members were managed. The first
+   * one is put before the reports there. Later ones leave those alone, because they may have been
+   * passed on already.
+   *
+   * @return whether the forecast leads the reports
    */
-  public static void add(
+  public static boolean add(
       Path directory, BenchResult result, SavedForecast forecast, Consumer<String> warnings) {
     if (!result.environment().existingCluster()) {
-      return;
+      return false;
     }
     try {
+      SavedPredictions earlier = read(directory);
       AtomicFile.replace(
-          directory.resolve(FILE), read(directory).with(forecast).getBytes(StandardCharsets.UTF_8));
+          directory.resolve(FILE), earlier.with(forecast).getBytes(StandardCharsets.UTF_8));
+      if (earlier.hasLeading(result.id())) {
+        return false;
+      }
     } catch (IOException e) {
       warnings.accept("the prediction was not saved for compare: " + e.getMessage());
-      return;
+      return false;
     }
     try {
       updateReports(directory, result, forecast, warnings);
+      return true;
     } catch (IOException e) {
       warnings.accept("the prediction was not added to the reports: " + e.getMessage());
+      return false;
     }
   }
 
@@ -84,16 +93,14 @@ public final class PredictionStore {
 
   /** The format with the forecast first, if there is one. */
   public static ReportFormat leading(ReportFormat format, Optional<SavedForecast> forecast) {
-    return forecast
-        .map(first -> format.leadingWith(first.forecast(), first.targets()))
-        .orElse(format);
+    return forecast.map(format::leadingWith).orElse(format);
   }
 
-  /** The latest forecast from a result; empty if there is none, or it cannot be read. */
-  public static Optional<SavedForecast> newest(
+  /** The forecast that leads a result's reports; empty if there is none, or it cannot be read. */
+  public static Optional<SavedForecast> first(
       Path directory, BenchResult result, Consumer<String> warnings) {
     try {
-      return parse(directory).newest(result);
+      return parse(directory).leading(result);
     } catch (IOException e) {
       warnings.accept("the prediction is not shown: " + unusable(directory, e));
       return Optional.empty();

@@ -59,11 +59,11 @@ class SavedPredictionTest {
   }
 
   @Test
-  void everyReportLeadsWithTheLatestPrediction() throws IOException {
+  void everyReportLeadsWithTheFirstPrediction() throws IOException {
+    JsonNode first = replaceAFollower().at("/tests/0/predictions/0");
     run("predict", "--members", "7").endsWith(ExitCode.OK);
-    JsonNode latest = replaceAFollower().at("/tests/0/predictions/0");
-    String meanMs = Units.ms(latest.at("/predicted_latency_mean_ms/value").asDouble());
-    String overAllMs = Units.ms(latest.at("/clients/writes/predicted_ms/value").asDouble());
+    String meanMs = Units.ms(first.at("/predicted_latency_mean_ms/value").asDouble());
+    String overAllMs = Units.ms(first.at("/clients/writes/predicted_ms/value").asDouble());
     String markdown = Files.readString(result.resolve("report.md"));
     String page = Files.readString(result.resolve("report.html"));
 

@@ -17,6 +17,7 @@ import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.options.Detail;
+import org.etcdbench.cli.options.DocumentFormatOption;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.EnvironmentKey;
@@ -75,7 +76,7 @@ public final class CompareCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Mixin private CompareFormatOption format;
+  @Mixin private DocumentFormatOption format;
   @Mixin private RowFilterOption rows;
   @Mixin private Detail detail;
 

@@ -142,12 +142,11 @@ public final class ReportCommand implements Callable<Integer> {
   }
 
   /**
-   * The latest prediction from a result; empty with {@code --slo}, which asks about the
-   * measurement.
+   * The first prediction from a result; empty with {@code --slo}, which asks about the measurement.
    */
   private Optional<SavedForecast> forecast(Path path, BenchResult result) {
     return slo.isEmpty()
-        ? PredictionStore.newest(
+        ? PredictionStore.first(
             ResultLocation.of(path).directory(),
             result,
             line -> CommandOutput.progress(spec, "WARNING: " + line))
@@ -169,7 +168,7 @@ public final class ReportCommand implements Callable<Integer> {
       Path directory = Files.isDirectory(path) ? path : path.resolveSibling("");
       Optional<SavedForecast> saved = forecast(path, loaded.get(i));
       if (saved.isPresent()) {
-        output.print(ForecastView.of(saved.get().forecast(), saved.get().targets()));
+        output.print(ForecastView.of(saved.get()));
         to.println();
       }
       if (Views.specialized(loaded.get(i)).isEmpty()) {

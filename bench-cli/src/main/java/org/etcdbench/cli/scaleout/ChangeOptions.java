@@ -33,7 +33,7 @@ final class ChangeOptions {
       split = Options.COMMA,
       splitSynopsisLabel = ",",
       description =
-          "Cluster sizes to predict (at most 9). A smaller cluster loses its slowest members. Default: the size that --remove, --replace or --leader leaves, or else those of 5 and 7 that are larger than the measured size.")
+          "Cluster sizes to predict (at most 9). A smaller cluster loses its slowest members. Default: the size that --remove, --replace or --leader leaves, or else the options for slow members, or without any those of 5 and 7 that are larger than the measured size.")
   private List<Integer> members = new ArrayList<>();
 
   @Option(

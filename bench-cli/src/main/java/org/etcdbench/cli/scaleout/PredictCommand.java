@@ -17,9 +17,9 @@ import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.help.Usage.Exit;
+import org.etcdbench.cli.options.DocumentFormatOption;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.cli.options.HostOptions;
-import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.cli.options.SloOption;
 import org.etcdbench.cli.results.ResultLocation;
@@ -29,8 +29,7 @@ import org.etcdbench.cluster.ssh.SshSettings;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.HostSetup;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.report.doc.Document;
-import org.etcdbench.report.scaleout.Forecast;
+import org.etcdbench.report.scaleout.Adviser;
 import org.etcdbench.report.scaleout.ForecastJson;
 import org.etcdbench.report.scaleout.ForecastView;
 import org.etcdbench.report.scaleout.Forecaster;
@@ -39,6 +38,7 @@ import org.etcdbench.report.scaleout.NewMembers;
 import org.etcdbench.report.scaleout.SavedForecast;
 import org.etcdbench.report.scaleout.SecondMeasurementView;
 import org.etcdbench.report.scaleout.TargetCheck;
+import org.etcdbench.report.view.SummaryView;
 import org.etcdbench.report.write.MarkdownWriter;
 import org.etcdbench.runner.HostInspection;
 import org.etcdbench.runner.PredictionStore;
@@ -57,9 +57,10 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Predict latency through every member, and write throughput, after adding, removing or replacing members, or moving the leadership. The membership is not changed.")
+        "List the options for a cluster with slow members, or predict latency through every member after adding, removing or replacing members, or moving the leadership. The membership is not changed.")
 @Usage(
     examples = {
+      "etcd-bench predict --endpoints http://10.0.0.1:2379",
       "etcd-bench predict --endpoints http://10.0.0.1:2379 --members 5,7",
       "etcd-bench predict results/latest --members 7 --sync 28ms --slo 'p99<50ms'",
       "etcd-bench predict results/latest --members 5,7 --hosts @candidates.txt",
@@ -81,7 +82,9 @@ import picocli.CommandLine.Spec;
       @Exit(code = ExitCode.OK, meaning = "Something was predicted"),
       @Exit(code = ExitCode.FAILED, meaning = "The cluster or a host could not be measured"),
       @Exit(code = ExitCode.USAGE, meaning = "Usage error, or an unsuitable result"),
-      @Exit(code = ExitCode.REGRESSION, meaning = "An --slo target would be missed"),
+      @Exit(
+          code = ExitCode.REGRESSION,
+          meaning = "An --slo target would be missed, or is missed now in a table of options"),
       @Exit(
           code = ExitCode.INCONCLUSIVE,
           meaning = "Every figure was withheld, or an --slo target is undecided"),
@@ -93,7 +96,7 @@ public final class PredictCommand implements Callable<Integer> {
 
   private final Surroundings surroundings;
   @Spec private CommandSpec spec;
-  @Mixin private JsonOption json;
+  @Mixin private DocumentFormatOption format;
   @Mixin private ChangeOptions change;
   @Mixin private WriteMeasurement measurement;
   @Mixin private HostOptions hosts = new HostOptions();
@@ -154,9 +157,15 @@ public final class PredictCommand implements Callable<Integer> {
 
   private int predict(BenchResult result, Path directory, MembershipPlan plan)
       throws ClusterException, InterruptedException {
+    List<Slo> targets = SloOption.parse(slo);
     // reject an unsuitable result before connecting to any host
-    Forecast forecast = usable(() -> Forecaster.predict(result, plan));
-    Optional<SshSettings> candidates = candidates(plan.mostAdded(forecast.members()));
+    SavedForecast answer =
+        usable(
+            () ->
+                hosts.given()
+                    ? new SavedForecast(Forecaster.predict(result, plan), targets)
+                    : Adviser.answer(result, plan, targets));
+    Optional<SshSettings> candidates = candidates(plan.mostAdded(answer.forecast().members()));
     if (candidates.isPresent()) {
       SshClusters.Context context =
           new SshClusters.Context(
@@ -164,18 +173,16 @@ public final class PredictCommand implements Callable<Integer> {
       NewMembers measured =
           plan.joining()
               .on(HostInspection.candidates(result, candidates.get(), hosts.tls(), context));
-      forecast = usable(() -> Forecaster.predict(result, plan.with(measured)));
+      answer = usable(() -> Adviser.answer(result, plan.with(measured), targets));
     }
-    List<Slo> targets = SloOption.parse(slo);
-    PredictionStore.add(directory, result, new SavedForecast(forecast, targets), this::warn);
+    boolean leads = PredictionStore.add(directory, result, answer, this::warn);
     Path page = directory.resolve(ResultFiles.PAGE);
-    if (result.environment().existingCluster() && Files.exists(page)) {
+    if (leads && Files.exists(page)) {
       say("Report: " + page);
+    } else if (format.isText()) {
+      say("For a page of this answer, add -o html.");
     }
-    return print(
-        forecast,
-        targets,
-        SecondMeasurementView.of(result, directory, forecast, surroundings.screen().program()));
+    return print(answer, result, directory);
   }
 
   /** Turns a refusal into a usage error. */
@@ -218,32 +225,35 @@ public final class PredictCommand implements Callable<Integer> {
     say("WARNING: " + line);
   }
 
-  private int print(Forecast forecast, List<Slo> targets, Optional<Document> nextStep) {
-
-    if (json.asked()) {
-      CommandOutput.print(spec, out -> ForecastJson.write(forecast, targets, out));
-    } else {
+  private int print(SavedForecast answer, BenchResult result, Path directory) {
+    if (format.isText()) {
       PrintWriter out = spec.commandLine().getOut();
       SummaryOutput output = new SummaryOutput(surroundings.screen(), out);
-      output.print(ForecastView.of(forecast, targets));
-      nextStep.ifPresent(
-          next -> {
-            out.println();
-            output.print(next);
-          });
+      output.print(ForecastView.of(answer));
+      SecondMeasurementView.of(
+              result, directory, answer.forecast(), surroundings.screen().program())
+          .ifPresent(
+              next -> {
+                out.println();
+                output.print(next);
+              });
+    } else {
+      CommandOutput.print(
+          spec,
+          format.content(
+              () -> ForecastView.withCharts(answer).withContext(SummaryView.context(result)),
+              out -> ForecastJson.write(answer, out)));
     }
     SideFiles side = new SideFiles(spec.commandLine().getErr());
     if (markdown != null) {
       side.append(
-          MARKDOWN,
-          markdown,
-          out -> MarkdownWriter.write(ForecastView.withCharts(forecast, targets), out));
+          MARKDOWN, markdown, out -> MarkdownWriter.write(ForecastView.withCharts(answer), out));
     }
     return side.code(
-        switch (TargetCheck.verdict(forecast, targets)) {
+        switch (answer.verdict()) {
           case MISSED -> ExitCode.REGRESSION;
           case UNKNOWN -> ExitCode.INCONCLUSIVE;
-          case MET -> forecast.predictsAnything() ? ExitCode.OK : ExitCode.INCONCLUSIVE;
+          case MET -> answer.forecast().predictsAnything() ? ExitCode.OK : ExitCode.INCONCLUSIVE;
         });
   }
 }

@@ -6,9 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.SeriesEntry;
-import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.doc.Document;
-import org.etcdbench.report.scaleout.Forecast;
 import org.etcdbench.report.scaleout.ForecastView;
 import org.etcdbench.report.scaleout.SavedForecast;
 import org.etcdbench.report.view.detail.PageSeries;
@@ -25,8 +23,8 @@ record HtmlFormat(String title, Optional<SavedForecast> forecast)
   }
 
   @Override
-  public ReportFormat leadingWith(Forecast first, List<Slo> targets) {
-    return new HtmlFormat(title, Optional.of(new SavedForecast(first, targets)));
+  public ReportFormat leadingWith(SavedForecast first) {
+    return new HtmlFormat(title, Optional.of(first));
   }
 
   @Override

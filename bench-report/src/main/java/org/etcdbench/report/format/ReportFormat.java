@@ -5,8 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.SeriesEntry;
-import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.report.scaleout.Forecast;
+import org.etcdbench.report.scaleout.SavedForecast;
 
 /** An output format for results. Implementations are stateless and thread-safe. */
 public interface ReportFormat {
@@ -29,7 +28,7 @@ public interface ReportFormat {
    * Returns this format with a forecast and its targets before the result. Formats for programs
    * ignore them.
    */
-  default ReportFormat leadingWith(Forecast forecast, List<Slo> targets) {
+  default ReportFormat leadingWith(SavedForecast first) {
     return this;
   }
 

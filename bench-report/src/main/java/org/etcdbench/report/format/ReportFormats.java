@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.capacity.CapacityJUnit;
 import org.etcdbench.report.doc.Document;
 import org.etcdbench.report.export.BenchmarkActionFormat;
@@ -15,7 +14,6 @@ import org.etcdbench.report.export.JmhTableFormat;
 import org.etcdbench.report.export.PerfdashFormat;
 import org.etcdbench.report.jmh.JmhJson;
 import org.etcdbench.report.metric.Metric;
-import org.etcdbench.report.scaleout.Forecast;
 import org.etcdbench.report.scaleout.ForecastView;
 import org.etcdbench.report.scaleout.SavedForecast;
 import org.etcdbench.report.trend.OtavaFiles;
@@ -74,8 +72,7 @@ public final class ReportFormats {
     }
 
     @Override
-    public ReportFormat leadingWith(Forecast forecast, List<Slo> targets) {
-      SavedForecast first = new SavedForecast(forecast, targets);
+    public ReportFormat leadingWith(SavedForecast first) {
       return new Text(
           name,
           fileName,

@@ -10,6 +10,7 @@ import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.member.MemberTiming;
+import org.etcdbench.core.result.member.SlowMembers;
 
 /**
  * How the voters of a cluster changed between two tests.
@@ -17,9 +18,15 @@ import org.etcdbench.core.result.member.MemberTiming;
  * @param stayed the names of the voters that both have
  * @param left the names of the others in the earlier test, sorted
  * @param joinedSyncMs the mean WAL sync time of the new voters; empty without them or their metrics
+ * @param slow the names of the slow or distant voters in the later test
  */
 public record ActualChange(
-    String leader, Set<String> stayed, List<String> left, OptionalDouble joinedSyncMs) {
+    String leader,
+    boolean leaderMoved,
+    Set<String> stayed,
+    List<String> left,
+    OptionalDouble joinedSyncMs,
+    Set<String> slow) {
   /** Empty unless both tests recorded their members. */
   public static Optional<ActualChange> between(ScenarioResult before, ScenarioResult after) {
     List<MemberStatus> earlier = voters(before);
@@ -39,9 +46,20 @@ public record ActualChange(
             .filter(member -> !stayed.contains(member.name()))
             .mapToDouble(MemberTiming::syncMs)
             .average();
+    Set<String> slow =
+        SlowMembers.in(QuorumRun.of(after).stream().map(QuorumRun::quorum).toList()).names();
     return later.stream()
         .filter(member -> member.leader() && !earlier.isEmpty())
-        .map(leader -> new ActualChange(leader.name(), stayed, left, joinedSyncMs))
+        .map(
+            leader ->
+                new ActualChange(
+                    leader.name(),
+                    earlier.stream()
+                        .noneMatch(one -> one.leader() && one.name().equals(leader.name())),
+                    stayed,
+                    left,
+                    joinedSyncMs,
+                    slow))
         .findFirst();
   }
 
@@ -60,6 +78,16 @@ public record ActualChange(
         .filter(member -> keys.contains(key.apply(member)))
         .map(MemberStatus::name)
         .collect(Collectors.toSet());
+  }
+
+  /** The members that left, except those that a replacement was meant to improve. */
+  List<String> left(Forecast.Members assumed) {
+    return left.stream().filter(name -> !assumed.improved().contains(name)).toList();
+  }
+
+  /** The members that were assumed to become like the others, and did not. */
+  List<String> stillSlow(Forecast.Members assumed) {
+    return assumed.improved().stream().filter(slow::contains).toList();
   }
 
   /** Whether this member leads. The name of a member that did not exist stands for any new one. */

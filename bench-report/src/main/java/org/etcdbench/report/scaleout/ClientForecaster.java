@@ -30,15 +30,18 @@ final class ClientForecaster {
   private static final double SYNC_FACTOR = 1.1;
 
   private final WriteModel model;
+  private final Doubts doubts;
   private final double writesPerSec;
   private final Optional<MeasuredClients> measured;
   private final IdentityHashMap<RunModel, ClientModel> runs = new IdentityHashMap<>();
 
   /** One client has no rate that would stay the same, so it is replaced by the gentle load. */
-  ClientForecaster(WriteModel model, BenchResult result) {
+  ClientForecaster(Doubts doubts, BenchResult result) {
+    this.doubts = doubts;
+    this.model = doubts.model();
     ScenarioResult row = model.test().row();
     boolean oneClient = row.clients().isPresent();
-    this.model = model;
+
     this.writesPerSec = oneClient ? BuiltInProfiles.GENTLE_REQUESTS_PER_SEC : row.okPerSec();
     this.measured =
         MeasuredClients.spreading(row, row.voters(), result)
@@ -66,9 +69,39 @@ final class ClientForecaster {
     return Objects.requireNonNull(runs.get(run)).predictedMs(figure, cluster);
   }
 
-  /** Empty if the model does not describe the measured cluster well enough for this outcome. */
+  /** The mean of writes over all members in the measured cluster; exact if it was measured. */
+  Range currentWritesMs(Outcome unchanged) {
+    return currentMs(ClientFigure.WRITES, unchanged);
+  }
+
+  /** The p99 of those writes, or else its bounds. */
+  Range currentP99Ms(Outcome unchanged, Optional<Range> toLeaderMs) {
+    return measured.filter(MeasuredClients::writesThroughAll).stream()
+        .flatMap(all -> Forecast.p99Ms(all.row()).stream().mapToObj(Range::exactly))
+        .findFirst()
+        .orElseGet(
+            () ->
+                TargetCheck.p99Bounds(
+                    currentMs(ClientFigure.SLOWEST_WRITES, unchanged), toLeaderMs));
+  }
+
+  private Range currentMs(ClientFigure figure, Outcome unchanged) {
+    Forecast.Figure same = figure(figure, unchanged, doubt(unchanged));
+    return same.measured() ? Range.exactly(same.currentMs()) : same.predictedMs();
+  }
+
+  private Doubt doubt(Outcome outcome) {
+    return doubts.about(outcome, writes().meanMs(outcome::of));
+  }
+
+  /** Empty if the doubt about this outcome leaves open whether writes would change. */
   Optional<Forecast.Clients> predict(Outcome outcome) {
-    if (model.withheld(outcome, writes().meanMs(outcome::of)).isPresent()) {
+    if (doubts.obstacle(outcome).isPresent()) {
+      return Optional.empty();
+    }
+    Doubt doubt = doubt(outcome);
+    Forecast.Figure writes = figure(ClientFigure.WRITES, outcome, doubt);
+    if (!doubt.allows(writes.predictedMs(), writes.currentMs())) {
       return Optional.empty();
     }
     Quorum after = outcome.of(model.typical().timings());
@@ -79,24 +112,24 @@ final class ClientForecaster {
     return Optional.of(
         new Forecast.Clients(
             writesPerSec,
-            figure(ClientFigure.WRITES, outcome),
-            figure(ClientFigure.SLOWEST_WRITES, outcome),
-            figure(ClientFigure.READS, outcome),
-            figure(ClientFigure.SLOWEST_READS, outcome),
+            writes,
+            figure(ClientFigure.SLOWEST_WRITES, outcome, doubt),
+            figure(ClientFigure.READS, outcome, doubt),
+            figure(ClientFigure.SLOWEST_READS, outcome, doubt),
             slowMembers,
             new OutcomeCauses(writes(), outcome).find(writes())));
   }
 
-  private Forecast.Figure figure(ClientFigure figure, Outcome outcome) {
+  private Forecast.Figure figure(ClientFigure figure, Outcome outcome, Doubt doubt) {
     OptionalDouble measuredMs =
         measured.stream().flatMapToDouble(all -> all.ms(figure).stream()).findFirst();
     return new Forecast.Figure(
         measuredMs.orElseGet(() -> model.mean(run -> predictedMs(figure, run, run.timings()))),
         measuredMs.isPresent(),
-        range(figure, outcome));
+        doubt.withOtherCpuUse(range(figure, outcome, doubt)));
   }
 
-  private Range range(ClientFigure figure, Outcome outcome) {
+  private Range range(ClientFigure figure, Outcome outcome, Doubt doubt) {
     double ms = model.mean(run -> predictedMs(figure, run, outcome.of(run.timings())));
     double[] ofRuns =
         model.runs().stream()
@@ -105,10 +138,11 @@ final class ClientForecaster {
     double modelError = Math.max(figure.isOfWrites() ? WRITE_ERROR : READ_ERROR, ERROR_MS / ms);
     double logError = Math.hypot(Math.log1p(modelError), WriteModel.runError(ofRuns));
     Range range =
-        new Range(
-            ms,
-            ms / Math.exp(Math.hypot(logError, syncError(figure, outcome, 1 / SYNC_FACTOR))),
-            ms * Math.exp(Math.hypot(logError, syncError(figure, outcome, SYNC_FACTOR))));
+        doubt.withMisfit(
+            new Range(
+                ms,
+                ms / Math.exp(Math.hypot(logError, syncError(figure, outcome, 1 / SYNC_FACTOR))),
+                ms * Math.exp(Math.hypot(logError, syncError(figure, outcome, SYNC_FACTOR)))));
     // the minimum of reads consists of round trips, whose errors are as long as a short one
     return figure.isOfWrites()
         ? Minimum.limit(

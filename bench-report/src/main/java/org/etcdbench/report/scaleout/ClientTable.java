@@ -141,7 +141,7 @@ final class ClientTable {
     return ms.isPresent() ? Units.ms(ms.getAsDouble()) : NONE;
   }
 
-  private static String text(Optional<Range> ms) {
+  static String text(Optional<Range> ms) {
     return ms.map(
             one ->
                 number(one.value()) + " (" + number(one.low()) + " to " + number(one.high()) + ")")

@@ -157,9 +157,12 @@ public record Forecast(
    *
    * @param leaving sorted by name
    * @param joiningSyncMs the mean WAL sync time of each member that joins
+   * @param improved the slow members that become like the others, sorted by name
    */
-  public record Members(String leader, List<String> leaving, List<Double> joiningSyncMs) {
+  public record Members(
+      String leader, List<String> leaving, List<Double> joiningSyncMs, List<String> improved) {
     public Members {
+      improved = List.copyOf(improved);
       leaving = List.copyOf(leaving);
       joiningSyncMs = List.copyOf(joiningSyncMs);
     }
@@ -168,7 +171,33 @@ public record Forecast(
   /**
    * A predicted value with its interval, which covers the model's error and the runs' variation.
    */
-  public record Range(double value, double low, double high) {}
+  public record Range(double value, double low, double high) {
+    /** A measured value, which is both ends of its range. */
+    static Range exactly(double value) {
+      return new Range(value, value, value);
+    }
+
+    /** Empty unless the numbers are positive and in order. */
+    static Optional<Range> ifOrdered(double value, double low, double high) {
+      return Optional.of(new Range(value, low, high))
+          .filter(range -> low > 0 && Double.isFinite(value) && range.contains(value));
+    }
+
+    boolean isExact() {
+      return low == high;
+    }
+
+    boolean contains(double other) {
+      return low <= other && other <= high;
+    }
+  }
+
+  /** Whether any outcome has a prediction for the clients of all members. */
+  boolean predictsClients() {
+    return tests.stream()
+        .flatMap(test -> test.sizes().stream())
+        .anyMatch(size -> size.clients().isPresent());
+  }
 
   public boolean predictsAnything() {
     return tests.stream()

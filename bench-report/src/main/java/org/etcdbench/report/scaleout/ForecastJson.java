@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.etcdbench.core.result.ScenarioResult;
@@ -25,14 +24,15 @@ public final class ForecastJson {
 
   private ForecastJson() {}
 
-  /** Writes a forecast, and whether each prediction meets these targets. */
-  public static void write(Forecast forecast, List<Slo> slos, Appendable out) throws IOException {
-    ObjectNode root = tree(forecast, slos);
-    AnswerJson.putHeadline(root, ForecastHeadline.of(forecast));
+  /** Writes a forecast, and whether each prediction meets its targets. */
+  public static void write(SavedForecast saved, Appendable out) throws IOException {
+    ObjectNode root = tree(saved);
+    AnswerJson.putHeadline(root, ForecastHeadline.of(saved.forecast()));
     JsonText.write(root, out);
   }
 
-  static ObjectNode tree(Forecast forecast, List<Slo> slos) {
+  static ObjectNode tree(SavedForecast saved) {
+    Forecast forecast = saved.forecast();
     ObjectNode root = JsonNodeFactory.instance.objectNode();
     root.put("format_version", FORMAT_VERSION)
         .put("kind", "prediction")
@@ -40,6 +40,7 @@ public final class ForecastJson {
         .put("measured_members", forecast.members())
         .put("change", forecast.change())
         .put("preliminary", forecast.preliminary());
+    saved.advice().ifPresent(advice -> AdviceJson.put(root, advice));
     ArrayNode tests = root.putArray("tests");
     for (Forecast.Test test : forecast.tests()) {
       ArrayNode sizes =
@@ -55,7 +56,7 @@ public final class ForecastJson {
       for (Forecast.Size size : test.sizes()) {
         ObjectNode node = put(sizes.addObject(), size, size.measured());
         ArrayNode targets = node.putArray("targets");
-        for (Slo slo : slos) {
+        for (Slo slo : saved.targets()) {
           targets
               .addObject()
               .put("target", slo.text())
@@ -140,6 +141,7 @@ public final class ForecastJson {
     node.put("leader", members.leader());
     members.leaving().forEach(node.putArray("leaving")::add);
     members.joiningSyncMs().forEach(node.putArray("joining_sync_ms")::add);
+    members.improved().forEach(name -> node.withArrayProperty("improved").add(name));
   }
 
   private static void put(ObjectNode node, Forecast.Causes causes) {

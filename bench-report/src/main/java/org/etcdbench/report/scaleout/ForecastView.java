@@ -13,6 +13,7 @@ import org.etcdbench.report.doc.Section;
 import org.etcdbench.report.doc.Table;
 import org.etcdbench.report.doc.Tone;
 import org.etcdbench.report.summary.FaultTolerance;
+import org.etcdbench.report.summary.Objective;
 
 /** The measured and predicted write figures for each outcome of a plan. */
 public final class ForecastView {
@@ -21,25 +22,34 @@ public final class ForecastView {
 
   private final Forecast forecast;
   private final List<Slo> slos;
+  private final Optional<String> diagnosis;
 
-  private ForecastView(Forecast forecast, List<Slo> slos) {
-    this.forecast = forecast;
-    this.slos = slos;
+  private ForecastView(SavedForecast saved) {
+    this.forecast = saved.forecast();
+    this.slos = saved.targets();
+    this.diagnosis = saved.advice().map(Advice::diagnosis);
   }
 
   /** Shows a forecast, and whether its outcomes meet the targets. */
-  public static Document of(Forecast forecast, List<Slo> slos) {
-    return new ForecastView(forecast, slos).document(false);
+  public static Document of(SavedForecast saved) {
+    return of(saved, false);
   }
 
   /** Like {@link #of}, with a chart for each test. */
-  public static Document withCharts(Forecast forecast, List<Slo> slos) {
-    return new ForecastView(forecast, slos).document(true);
+  public static Document withCharts(SavedForecast saved) {
+    return of(saved, true);
+  }
+
+  private static Document of(SavedForecast saved, boolean charts) {
+    return saved
+        .withOptions()
+        .map(advice -> new OptionsView(saved.forecast(), advice).document())
+        .orElseGet(() -> new ForecastView(saved).document(charts));
   }
 
   /** Puts a forecast before the report of its result, whose summary becomes the first section. */
   public static Document leading(SavedForecast saved, Document measured) {
-    return withCharts(saved.forecast(), saved.targets())
+    return withCharts(saved)
         .withContext(measured.context())
         .plus(
             () ->
@@ -54,7 +64,7 @@ public final class ForecastView {
   }
 
   private Document document(boolean charts) {
-    List<Block> blocks = new ArrayList<>(List.of(opening()));
+    List<Block> blocks = new ArrayList<>(List.of(opening(forecast, answer())));
     slos.forEach(slo -> blocks.add(target(slo)));
     for (Forecast.Test test : forecast.tests()) {
       if (charts) {
@@ -74,13 +84,14 @@ public final class ForecastView {
     return Document.of(title(), blocks);
   }
 
-  private Block opening() {
+  /** The answer, with the status of its forecast. */
+  static Block opening(Forecast forecast, List<String> answer) {
     if (!forecast.predictsAnything()) {
-      return Block.Answer.of(Tone.NEUTRAL, "WITHHELD", answer(), "");
+      return Block.Answer.of(Tone.NEUTRAL, "WITHHELD", answer, "");
     }
     return forecast.preliminary()
-        ? Block.Answer.of(Tone.WARN, "PRELIMINARY", answer(), STOPPED)
-        : Block.Answer.of(Tone.NEUTRAL, "PREDICTED", answer(), "");
+        ? Block.Answer.of(Tone.WARN, "PRELIMINARY", answer, STOPPED)
+        : Block.Answer.of(Tone.NEUTRAL, "PREDICTED", answer, "");
   }
 
   private List<String> sizes() {
@@ -103,7 +114,8 @@ public final class ForecastView {
   }
 
   private List<String> answer() {
-    List<String> lines = new ArrayList<>(new MeasuredAnswer(forecast).sentences());
+    List<String> lines = new ArrayList<>(diagnosis.stream().toList());
+    lines.addAll(new MeasuredAnswer(forecast).sentences());
     lines.addAll(new ForecastAnswer(forecast).sentences());
     lines.add(
         FaultTolerance.planned(
@@ -124,7 +136,11 @@ public final class ForecastView {
                   Collectors.joining(
                       ", ", slo.text() + " (" + test.load() + scope(test, slo) + "): ", ".")));
     }
-    return switch (TargetCheck.verdict(forecast, List.of(slo))) {
+    return verdict(TargetCheck.verdict(forecast, List.of(slo)), lines);
+  }
+
+  static Block verdict(Objective.Verdict verdict, List<String> lines) {
+    return switch (verdict) {
       case MET -> Block.Answer.of(Tone.GOOD, "MET", lines, "");
       case MISSED -> Block.Answer.of(Tone.BAD, "MISSED", lines, "");
       case UNKNOWN -> Block.Answer.of(Tone.WARN, "INCONCLUSIVE", lines, "");
@@ -138,7 +154,7 @@ public final class ForecastView {
         : ", to the leader";
   }
 
-  private static String words(TargetCheck check) {
+  static String words(TargetCheck check) {
     return switch (check.verdict()) {
       case MET -> "met";
       case MISSED -> "missed";
@@ -226,6 +242,6 @@ public final class ForecastView {
     return Optional.of(
         Forecast.p99Ms(test.row()).isEmpty()
             ? "the test has no usable p99 of its own; measure for longer, on an idle machine."
-            : "the members' sync times do not explain the measured one.");
+            : "the members' sync times do not explain the measured one, or the machine was busy.");
   }
 }

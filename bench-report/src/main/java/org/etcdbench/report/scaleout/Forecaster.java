@@ -2,7 +2,6 @@ package org.etcdbench.report.scaleout;
 
 import com.google.common.collect.Streams;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -12,9 +11,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.Cause;
-import org.etcdbench.core.result.MachineUse;
-import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.ScenarioResult;
@@ -23,23 +19,15 @@ import org.etcdbench.core.result.member.Quorum;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.core.util.Words;
 import org.etcdbench.report.compare.CompletedRuns;
-import org.etcdbench.report.compare.OtherWrites;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.quorum.MeasuredWrites;
 import org.etcdbench.report.quorum.SameTests;
-import org.etcdbench.report.util.LeaderLink;
 import org.etcdbench.report.util.OtherProcesses;
 
 /** Predicts latencies after a change of membership. It reads nothing but a result. */
 public final class Forecaster {
-  /** Traffic below this many Mbit/s fits any server link, so it is not reported. */
-  private static final double NOTABLE_MEGABITS = 50;
-
   /** Outcomes with fast and with slow new members are shown as one if they are this close. */
   private static final double SAME_OUTCOME_MS = 1;
-
-  /** More steal time than this visibly raises the p99; see docs/reference/validation.md. */
-  private static final double NOTABLE_STEAL_PCT = 5;
 
   private final BenchResult result;
   private final boolean stopped;
@@ -54,10 +42,15 @@ public final class Forecaster {
   private final Optional<ClientForecaster> clients;
 
   private Forecaster(BenchResult stored, MembershipPlan plan) {
+    this(stored, plan, currentSize(CompletedRuns.of(stored), plan));
+  }
+
+  /** Predicts from the tests with this many voters. */
+  Forecaster(BenchResult stored, MembershipPlan plan, int current) {
     this.result = CompletedRuns.of(stored);
     this.stopped = CompletedRuns.wasStopped(stored);
     this.plan = plan;
-    this.current = currentSize(result, plan);
+    this.current = current;
     List<ScenarioResult> rows =
         result.scenarios().stream()
             .filter(row -> row.voters() == current)
@@ -79,7 +72,7 @@ public final class Forecaster {
     this.clients =
         representative()
             .filter(model -> !model.typical().concurrent())
-            .map(model -> new ClientForecaster(model, result));
+            .map(model -> new ClientForecaster(doubts(model), result));
   }
 
   /**
@@ -101,7 +94,7 @@ public final class Forecaster {
     Forecaster forecaster = new Forecaster(result, plan);
     return forecaster.outcomes().stream()
         .map(List::of)
-        .map(alone -> forecaster.remarks(forecaster.tests(alone), alone))
+        .map(alone -> forecaster.remarks(forecaster.tests(forecaster.models, alone), alone))
         .toList();
   }
 
@@ -170,7 +163,17 @@ public final class Forecaster {
         .orElseGet(() -> run.quorum().map(member -> new MemberTiming(member.name(), 0, 0, 0)));
   }
 
-  private Optional<WriteModel> representative() {
+  private Doubts doubts(WriteModel model) {
+    double takenPct = OtherProcesses.notablePct(result, model.test().row()).orElse(0.0);
+    return new Doubts(model, takenPct / Units.PERCENT);
+  }
+
+  Optional<ClientForecaster> clients() {
+    return clients;
+  }
+
+  /** The lightest test in which no CPU quota paused the members. */
+  Optional<WriteModel> representative() {
     return models.stream().filter(model -> !model.test().throttled()).findFirst();
   }
 
@@ -178,23 +181,37 @@ public final class Forecaster {
     return plan.sizesFrom(current).stream().flatMap(this::outcomes).toList();
   }
 
-  private List<Forecast.Test> tests(List<Outcome> outcomes) {
+  private List<Forecast.Test> tests(List<WriteModel> chosen, List<Outcome> outcomes) {
     RowWords words =
-        RowWords.of(models.stream().map(model -> model.test().row()).toList(), Set.of());
-    return models.stream().map(model -> test(model, outcomes, words)).toList();
+        RowWords.of(chosen.stream().map(model -> model.test().row()).toList(), Set.of());
+    return chosen.stream().map(model -> test(model, outcomes, words)).toList();
   }
 
   private Forecast forecast() {
     List<Outcome> outcomes = outcomes();
-    List<Forecast.Test> tests = tests(outcomes);
+    List<Forecast.Test> tests = tests(models, outcomes);
+    return forecast(tests, remarks(tests, outcomes));
+  }
+
+  private Forecast forecast(List<Forecast.Test> tests, List<String> remarks) {
     return new Forecast(
         result.id(),
         result.environment().etcdVersion(),
         current,
         tests,
-        remarks(tests, outcomes),
+        remarks,
         change(),
         stopped);
+  }
+
+  /** Predicts unrelated outcomes from the {@link #representative} test, with few remarks. */
+  Forecast ofLightestTest(List<Outcome> outcomes) {
+    WriteModel model = representative().orElseThrow();
+    List<Forecast.Test> tests = tests(List.of(model), outcomes);
+    List<String> remarks =
+        new ArrayList<>(new OutcomeRemarks(model, remedied(model), outcomes).precautions());
+    remarks.addAll(new ForecastRemarks(result, plan, List.of(doubts(model))).about(tests));
+    return forecast(tests, remarks);
   }
 
   /** Two outcomes if it matters in every run which of the current members the new ones resemble. */
@@ -253,8 +270,12 @@ public final class Forecaster {
                   List<ScenarioResult> same = new MeasuredSizes(result).sameCluster(row, outcome);
                   return model.predict(
                       outcome,
+                      doubts(model),
                       SameTests.valid(row, outcome.members(), result)
-                          .filter(any -> !plan.namesMembers() || !same.isEmpty()),
+                          .filter(
+                              any ->
+                                  !same.isEmpty()
+                                      || (!plan.namesMembers() && outcome.members() != current)),
                       same,
                       tail,
                       Optional.of(remedied(model)).filter(any -> explained),
@@ -287,7 +308,10 @@ public final class Forecaster {
                   outcomes.stream(),
                   sizes.stream(),
                   (outcome, size) -> remarks.addAll(about.about(outcome, size)));
-              about.aboutCurrent().filter(any -> model.misfit().isEmpty()).ifPresent(remarks::add);
+              about
+                  .aboutCurrent()
+                  .filter(any -> doubts(model).misfit().isEmpty())
+                  .ifPresent(remarks::add);
               remarks.add(String.join(" ", about.assumptions()));
             });
     for (int size : members) {
@@ -299,100 +323,8 @@ public final class Forecaster {
                 + ", but need a larger quorum; prefer an odd size.");
       }
     }
-    if (models.stream().anyMatch(model -> model.runs().size() < WriteModel.MIN_RUNS_FOR_INTERVAL)) {
-      remarks.add(
-          "With fewer than "
-              + WriteModel.MIN_RUNS_FOR_INTERVAL
-              + " runs, the intervals may be too narrow.");
-    }
-    linkLimits(members)
-        .or(() -> linkDemand(tests, Collections.max(members)))
-        .ifPresent(remarks::add);
-    if (MeasuredWrites.sharesMachine(models.get(0).typical().run())) {
-      remarks.add(
-          "The measured members shared a machine, so the prediction is for members on that machine.");
-    }
-    OtherWrites.of(result).ifPresent(others -> remarks.add(others.sentence()));
-    steal().ifPresent(remarks::add);
-    OtherProcesses.warning(List.of(result), row -> row.voters() == current).ifPresent(remarks::add);
+    remarks.addAll(
+        new ForecastRemarks(result, plan, models.stream().map(this::doubts).toList()).about(tests));
     return remarks;
-  }
-
-  private Optional<String> steal() {
-    return models.stream()
-        .flatMap(model -> model.runs().stream())
-        .flatMap(run -> run.run().run().observations().flatMap(Observations::machineUse).stream())
-        .map(MachineUse::stolenPct)
-        .filter(pct -> pct > NOTABLE_STEAL_PCT)
-        .max(Comparator.naturalOrder())
-        .map(
-            pct ->
-                "Steal time reached "
-                    + Math.round(pct)
-                    + "% on the measuring machine, so the latencies may be too high; measure again.");
-  }
-
-  /** The highest write rates that a given link allows, which a gentle load does not show. */
-  private Optional<String> linkLimits(List<Integer> members) {
-    double bytes =
-        models.stream()
-            .mapToDouble(model -> model.typical().keyAndValueBytes())
-            .max()
-            .orElseThrow();
-    List<Integer> sizes =
-        Stream.concat(Stream.of(current), members.stream())
-            .filter(size -> size > 1)
-            .distinct()
-            .sorted()
-            .toList();
-    return plan.linkBytesPerSec().stream()
-        .mapToObj(
-            speed ->
-                "A link of "
-                    + Units.number(speed / Units.BYTES_PER_MEGABIT)
-                    + " Mbit/s limits writes of "
-                    + Units.number(Math.round(bytes))
-                    + " bytes to "
-                    + Words.list(
-                        sizes.stream()
-                            .map(
-                                size ->
-                                    Units.number(LeaderLink.writesPerSec(speed, size, bytes))
-                                        + "/s with "
-                                        + size)
-                            .toList())
-                    + " members.")
-        .findFirst();
-  }
-
-  /** The bandwidth that the leader would need, for the user to check against its link. */
-  private Optional<String> linkDemand(List<Forecast.Test> tests, int largest) {
-    double megabits = 0;
-    for (int i = 0; i < tests.size(); i++) {
-      Forecast.Test test = tests.get(i);
-      if (test.row()
-          .foundCause()
-          .filter(cause -> cause.kind() == Cause.Kind.LEADER_LINK)
-          .isEmpty()) {
-        double perSec =
-            test.sizes().stream()
-                .filter(size -> size.members() == largest)
-                .flatMap(size -> size.perSec().stream())
-                .mapToDouble(Forecast.Range::value)
-                .max()
-                .orElse(0);
-        double bytes =
-            LeaderLink.bytesPerWrite(largest, models.get(i).typical().keyAndValueBytes());
-        megabits = Math.max(megabits, perSec * bytes / Units.BYTES_PER_MEGABIT);
-      }
-    }
-    return megabits < NOTABLE_MEGABITS
-        ? Optional.empty()
-        : Optional.of(
-            "With "
-                + largest
-                + " members, the leader would send "
-                + Units.number(megabits)
-                + " Mbit/s; give the speed of its link with --link.");
   }
 }

@@ -61,6 +61,21 @@ public record MembershipPlan(
     return new MembershipPlan(sizes, others, removed, replaced, leader, linkBytesPerSec);
   }
 
+  /** Returns a copy for one size. */
+  MembershipPlan to(int size) {
+    return new MembershipPlan(List.of(size), joining, removed, replaced, leader, linkBytesPerSec);
+  }
+
+  MembershipPlan ledBy(String name) {
+    return new MembershipPlan(
+        sizes, joining, removed, replaced, Optional.of(name), linkBytesPerSec);
+  }
+
+  /** Whether the plan says anything about members to add, remove, replace or lead. */
+  public boolean describesMembers() {
+    return namesMembers() || !sizes.isEmpty() || !joining.candidates().isEmpty();
+  }
+
   /** Whether the plan refers to particular members. */
   public boolean namesMembers() {
     return leader.isPresent() || !leaving().isEmpty();

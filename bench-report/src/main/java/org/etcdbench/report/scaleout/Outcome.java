@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.member.MemberTiming;
 import org.etcdbench.core.result.member.Quorum;
+import org.etcdbench.core.result.member.SlowMembers;
 
 /**
  * One cluster that a plan can lead to.
@@ -18,13 +19,24 @@ import org.etcdbench.core.result.member.Quorum;
  * @param members its size
  * @param like which current member the new ones resemble, where the plan does not describe them
  * @param learners the members that are promoted before any other joins
+ * @param improved the slow members that get disks or places like the others
  */
 record Outcome(
     MembershipPlan plan,
     int members,
     Like like,
     List<MemberTiming> learners,
-    Departures departures) {
+    Departures departures,
+    SlowMembers improved) {
+  Outcome(
+      MembershipPlan plan,
+      int members,
+      Like like,
+      List<MemberTiming> learners,
+      Departures departures) {
+    this(plan, members, like, learners, departures, SlowMembers.NONE);
+  }
+
   /** The timings that a new member is assumed to have. */
   enum Like {
     TYPICAL,
@@ -55,6 +67,10 @@ record Outcome(
         Like.TYPICAL,
         List.of(),
         departures);
+  }
+
+  Outcome improving(SlowMembers slow) {
+    return new Outcome(plan, members, like, learners, departures, slow);
   }
 
   /** This outcome, and those of the plan's other sizes. */
@@ -131,7 +147,7 @@ record Outcome(
 
   private Quorum of(Quorum current, Set<String> alsoLeaving, Optional<String> leader) {
     Set<String> leaving = leaving(current, alsoLeaving);
-    Quorum all = current.plus(joining(current));
+    Quorum all = Remedies.improve(current, improved).plus(joining(current));
     Function<String, Optional<MemberTiming>> remaining =
         name ->
             all.inOrder().stream()
@@ -168,7 +184,8 @@ record Outcome(
     return new Forecast.Members(
         of(current).leader().name(),
         Stream.concat(plan.leaving().stream(), surplus(current).stream()).sorted().toList(),
-        joining(current).stream().map(MemberTiming::syncMs).toList());
+        joining(current).stream().map(MemberTiming::syncMs).toList(),
+        List.copyOf(improved.names()));
   }
 
   /** Tells outcomes of the same size apart; empty if there is only one. */

@@ -103,6 +103,32 @@ record OutcomeRemarks(WriteModel model, WriteLatency remedied, List<Outcome> out
             + " ms).";
   }
 
+  /** What to know before choosing among unrelated outcomes. */
+  List<String> precautions() {
+    List<String> sentences = new ArrayList<>();
+    outcomes.stream()
+        .filter(one -> one.surplus(current()).contains(current().leader().name()))
+        .findFirst()
+        .map(one -> one.of(current()).leader().name())
+        .ifPresent(
+            successor ->
+                sentences.add(
+                    "Before you remove the leader, "
+                        + current().leader().name()
+                        + ", move the leadership to "
+                        + successor
+                        + "."));
+    learners().ifPresent(sentences::add);
+    unknownDistances().ifPresent(sentences::add);
+    return sentences;
+  }
+
+  private Optional<String> unknownDistances() {
+    return Optional.of(
+            "The result has no round-trip times, so the current members are assumed to be close together.")
+        .filter(any -> !model.typical().run().roundTripsKnown());
+  }
+
   /** Everything that the prediction assumes about the members. */
   List<String> assumptions() {
     List<String> sentences = new ArrayList<>();
@@ -125,10 +151,7 @@ record OutcomeRemarks(WriteModel model, WriteLatency remedied, List<Outcome> out
           .ifPresent(outcome -> sentences.add(newMembers(outcome)));
     }
     outcomes.stream().map(this::leader).forEach(sentences::add);
-    if (!model.typical().run().roundTripsKnown()) {
-      sentences.add(
-          "The result has no round-trip times, so the current members are assumed to be close together.");
-    }
+    unknownDistances().ifPresent(sentences::add);
     return sentences.stream().distinct().toList();
   }
 

@@ -61,7 +61,14 @@ public record PredictionCheck(
   public record Checked(
       Metric metric, Forecast.Range predicted, double measured, boolean withinNoise) {
     public boolean held() {
-      return contains(predicted, measured);
+      return predicted.contains(measured);
+    }
+
+    /** Whether the measurement is on the good side of the predicted value. */
+    boolean better() {
+      return metric.equals(Metrics.QPS)
+          ? measured > predicted.value()
+          : measured < predicted.value();
     }
   }
 
@@ -69,12 +76,12 @@ public record PredictionCheck(
   public record ClientCheck(
       ClientFigure figure, Forecast.Range predictedMs, double measuredMs, boolean withinNoise) {
     public boolean held() {
-      return contains(predictedMs, measuredMs);
+      return predictedMs.contains(measuredMs);
     }
-  }
 
-  private static boolean contains(Forecast.Range range, double value) {
-    return range.low() <= value && value <= range.high();
+    boolean better() {
+      return measuredMs < predictedMs.value();
+    }
   }
 
   /** Returns a copy that allows for the variation that a comparison was given. */
@@ -86,7 +93,7 @@ public record PredictionCheck(
 
   /** The interval covers the variation between runs, and that between invocations. */
   private boolean reaches(Forecast.Range range, Metric metric, double value, DoubleStream runs) {
-    return contains(range, value)
+    return range.contains(value)
         || LogEstimate.of(runs.filter(score -> score > 0).toArray())
             .map(
                 estimate ->
@@ -185,13 +192,26 @@ public record PredictionCheck(
     return figures().stream().map(Checked::withinNoise).reduce(Boolean::logicalAnd);
   }
 
+  /** Whether the cluster was changed in the predicted way, at least in part. */
+  boolean wasAttempted() {
+    if (actual.isEmpty() || predicted.assumed().isEmpty()) {
+      return false;
+    }
+    Forecast.Members assumed = predicted.assumed().get();
+    if (!assumed.improved().isEmpty()) {
+      return actual.get().stillSlow(assumed).size() < assumed.improved().size();
+    }
+    return !assumed.leaving().isEmpty() || actual.get().leaderMoved();
+  }
+
   /** Counts a change that is not known as the same. */
   public Resemblance resemblance() {
     if (actual.isEmpty() || predicted.assumed().isEmpty()) {
       return Resemblance.SAME;
     }
     Forecast.Members assumed = predicted.assumed().get();
-    if (!actual.get().left().equals(assumed.leaving())) {
+    if (!actual.get().left(assumed).equals(assumed.leaving())
+        || !actual.get().stillSlow(assumed).isEmpty()) {
       return Resemblance.OTHER_MEMBERS;
     }
     return actual.get().isLedBy(assumed.leader()) ? Resemblance.SAME : Resemblance.OTHER_LEADER;

@@ -131,11 +131,11 @@ public final class PredictionCheckView {
       return subject + " held for " + scope(check) + ".";
     }
     boolean noise = missed.stream().allMatch(Miss::withinNoise);
+    // the table has every figure, so the first miss in each direction stands for the others
+    List<Miss> named =
+        Groups.by(missed, Miss::better).values().stream().map(same -> same.get(0)).toList();
     String figures =
-        missed.stream()
-            .limit(noise ? 1 : all)
-            .map(Miss::text)
-            .collect(Collectors.joining(", and "));
+        named.stream().limit(noise ? 1 : all).map(Miss::text).collect(Collectors.joining(", and "));
     if (!check.clientChecks().isEmpty()
         && check.clientChecks().stream().allMatch(PredictionCheck.ClientCheck::held)) {
       return subject + " held for " + scope(check) + ", but " + figures + ".";
@@ -149,9 +149,11 @@ public final class PredictionCheckView {
         + ".";
   }
 
-  private record Miss(String figures, boolean withinNoise) {
+  private record Miss(String figures, boolean better, boolean withinNoise) {
     String text() {
-      return figures + (withinNoise ? " (a miss within the measurement's own interval)" : "");
+      return figures
+          + (better ? ", which is better than predicted" : ", which is worse than predicted")
+          + (withinNoise ? " (a miss within the measurement's own interval)" : "");
     }
   }
 
@@ -164,10 +166,10 @@ public final class PredictionCheckView {
     return Stream.concat(
             check.clientChecks().stream()
                 .filter(one -> !one.held())
-                .map(one -> new Miss(miss(one), one.withinNoise())),
+                .map(one -> new Miss(miss(one), one.better(), one.withinNoise())),
             check.figures().stream()
                 .filter(one -> !one.held())
-                .map(one -> new Miss(miss(one), one.withinNoise())))
+                .map(one -> new Miss(miss(one), one.better(), one.withinNoise())))
         .toList();
   }
 
@@ -223,9 +225,12 @@ public final class PredictionCheckView {
     ActualChange actual = check.actual().get();
     Forecast.Members assumed = check.predicted().assumed().get();
     List<String> sentences = new ArrayList<>();
-    if (!actual.left().equals(assumed.leaving())) {
+    if (!actual.left(assumed).equals(assumed.leaving())) {
       sentences.add(
-          names(assumed.leaving()) + " would leave, but " + names(actual.left()) + " did.");
+          names(assumed.leaving()) + " would leave, but " + names(actual.left(assumed)) + " did.");
+    }
+    if (!actual.stillSlow(assumed).isEmpty()) {
+      sentences.add(names(actual.stillSlow(assumed)) + " would no longer be slow.");
     }
     if (!actual.isLedBy(assumed.leader())) {
       sentences.add(assumed.leader() + " would lead, but " + actual.leader() + " did.");

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,7 +29,6 @@ record Remedies(WriteLatency latency, Outcome outcome, List<Outcome> planned) {
 
   private static final double MARGIN_MS = 1;
   private static final double SAME_SHARE = 0.1;
-  private static final int MIN_MEMBERS = 3;
 
   /** A step, with the cluster that it leads to from a measured one. */
   private record Step(String text, UnaryOperator<Quorum> cluster) {}
@@ -113,23 +113,31 @@ record Remedies(WriteLatency latency, Outcome outcome, List<Outcome> planned) {
   }
 
   private Step makeEqual(SlowMembers slow) {
+    return new Step(
+        improvement(slow, Words::list), afterOutcome(cluster -> improve(cluster, slow)));
+  }
+
+  /** Such as {@code give m4 a disk like the others}. */
+  static String improvement(SlowMembers slow, Function<Set<String>, String> names) {
     List<String> parts = new ArrayList<>();
     if (!slow.disks().isEmpty()) {
       parts.add(
           "give "
-              + Words.list(slow.disks())
+              + names.apply(slow.disks())
               + (slow.disks().size() == 1 ? " a disk" : " disks")
               + " like the others");
     }
     if (!slow.distant().isEmpty()) {
-      parts.add("place " + Words.list(slow.distant()) + " near the leader");
+      parts.add("place " + names.apply(slow.distant()) + " near the leader");
     }
-    return new Step(
-        String.join(" and ", parts),
-        afterOutcome(
-            cluster ->
-                slow.withEqualDistances(
-                    withDisks(cluster, slow.disks(), slow.fastSyncMs(cluster)))));
+    return String.join(" and ", parts);
+  }
+
+  /** The cluster after that {@link #improvement}. */
+  static Quorum improve(Quorum cluster, SlowMembers slow) {
+    return slow.isEmpty()
+        ? cluster
+        : slow.withEqualDistances(withDisks(cluster, slow.disks(), slow.fastSyncMs(cluster)));
   }
 
   private static Quorum withDisks(Quorum cluster, Set<String> names, double syncMs) {
@@ -142,7 +150,7 @@ record Remedies(WriteLatency latency, Outcome outcome, List<Outcome> planned) {
     Set<String> names = names(typical, slow);
     names.removeIf(outcome::appoints);
     if (names.stream().noneMatch(this::isCurrent)
-        || typical.voters() - names.size() < MIN_MEMBERS) {
+        || typical.voters() - names.size() < Recommendation.MIN_MEMBERS) {
       return Optional.empty();
     }
     Quorum smaller = outcome.without(names, current());

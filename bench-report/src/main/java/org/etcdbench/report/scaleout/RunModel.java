@@ -197,6 +197,11 @@ record RunModel(
         .map(Map.Entry::getKey);
   }
 
+  /** The busy share of a shared machine's CPUs at the measured rate; 0 if none is shared. */
+  double machineShare(int members) {
+    return machineMs(members) * run.run().okPerSec() / MS_PER_S;
+  }
+
   /** A resource that writes can queue for. */
   enum Resource {
     LEADER_CPU,

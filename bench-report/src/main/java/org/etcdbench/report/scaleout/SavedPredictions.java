@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Preconditions;
 import com.google.common.collect.Streams;
 import java.io.IOException;
@@ -30,6 +31,7 @@ import org.etcdbench.report.write.JsonText;
  */
 public final class SavedPredictions {
   private static final int MAX_FORECASTS = 20;
+  private static final String FOLLOW_UP = "follow_up";
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   private final ArrayNode forecasts;
@@ -54,24 +56,35 @@ public final class SavedPredictions {
     throw new IOException("expected a JSON array");
   }
 
-  /** The text with one more forecast and its targets. The oldest ones are dropped. */
+  /** Whether a forecast leads the reports of this result, so that a further one is a follow-up. */
+  public boolean hasLeading(String resultId) {
+    return leadingNode(resultId).isPresent();
+  }
+
+  /** The text with one more forecast. The oldest ones are dropped, except the leading one. */
   public String with(SavedForecast newest) throws IOException {
-    ArrayNode all =
-        MAPPER.createArrayNode().add(ForecastJson.tree(newest.forecast(), newest.targets()));
-    values(forecasts).limit(MAX_FORECASTS - 1).forEach(all::add);
+    Optional<JsonNode> leading = leadingNode(newest.forecast().resultId());
+    ObjectNode added = ForecastJson.tree(newest);
+    leading.ifPresent(any -> added.put(FOLLOW_UP, true));
+    List<JsonNode> kept = new ArrayList<>(values(forecasts).limit(MAX_FORECASTS - 1).toList());
+    leading.filter(node -> !kept.contains(node)).ifPresent(node -> kept.set(kept.size() - 1, node));
     StringBuilder text = new StringBuilder();
-    JsonText.write(all, text);
+    JsonText.write(MAPPER.createArrayNode().add(added).addAll(kept), text);
     return text.toString();
   }
 
+  private Optional<JsonNode> leadingNode(String resultId) {
+    return of(resultId).filter(node -> !node.path(FOLLOW_UP).asBoolean()).findFirst();
+  }
+
   /**
-   * The forecast that was last made from this result; empty if there is none.
+   * The forecast that leads the reports of this result; empty if there is none.
    *
    * @throws IOException if it is incomplete, or does not fit the result
    */
-  public Optional<SavedForecast> newest(BenchResult result) throws IOException {
+  public Optional<SavedForecast> leading(BenchResult result) throws IOException {
     try {
-      return of(result).findFirst().map(node -> forecast(node, result));
+      return leadingNode(result.id()).map(node -> forecast(node, result));
     } catch (IllegalArgumentException e) {
       throw new IOException(e.getMessage(), e);
     }
@@ -84,8 +97,8 @@ public final class SavedPredictions {
     return Streams.stream(array);
   }
 
-  private Stream<JsonNode> of(BenchResult result) {
-    return values(forecasts).filter(node -> node.path("result").asText().equals(result.id()));
+  private Stream<JsonNode> of(String resultId) {
+    return values(forecasts).filter(node -> node.path("result").asText().equals(resultId));
   }
 
   private static SavedForecast forecast(JsonNode node, BenchResult stored) {
@@ -104,7 +117,8 @@ public final class SavedPredictions {
             CompletedRuns.wasStopped(stored)),
         values(node.at("/tests/0/predictions/0/targets"))
             .map(target -> TargetCheck.predictable(Slo.parse(target.path("target").asText())))
-            .toList());
+            .toList(),
+        AdviceJson.read(node, CompletedRuns.wasStopped(stored)));
   }
 
   private static Forecast.Test test(JsonNode node, BenchResult result) {
@@ -140,7 +154,7 @@ public final class SavedPredictions {
   public List<PredictionCheck> check(BenchResult before, BenchResult after) {
     BenchResult earlier = CompletedRuns.of(before);
     BenchResult later = CompletedRuns.of(after);
-    return of(before)
+    return of(before.id())
         .map(forecast -> check(forecast, earlier, later))
         .filter(checks -> !checks.isEmpty())
         .min(Comparator.comparing(checks -> checks.get(0).resemblance()))
@@ -167,7 +181,12 @@ public final class SavedPredictions {
             .forEach(checks::add);
       }
     }
-    return checks;
+    return forecast.has("options") ? followed(checks) : checks;
+  }
+
+  /** Of unrelated options, only the one that was followed can be checked. */
+  private static List<PredictionCheck> followed(List<PredictionCheck> checks) {
+    return checks.stream().filter(PredictionCheck::wasAttempted).limit(1).toList();
   }
 
   private static Forecast.Size size(JsonNode node) {
@@ -235,20 +254,15 @@ public final class SavedPredictions {
     return new Forecast.Members(
         node.path("leader").asText(),
         values(node.path("leaving")).map(JsonNode::asText).toList(),
-        values(node.path("joining_sync_ms")).map(JsonNode::asDouble).toList());
+        values(node.path("joining_sync_ms")).map(JsonNode::asDouble).toList(),
+        values(node.path("improved")).map(JsonNode::asText).toList());
   }
 
   private static Optional<Range> range(JsonNode node) {
-    return Optional.of(
-            new Range(
-                node.path("value").asDouble(),
-                node.path("low").asDouble(),
-                node.path("high").asDouble()))
-        .filter(
-            range ->
-                range.low() > 0
-                    && range.low() <= range.value()
-                    && range.value() <= range.high()
-                    && Double.isFinite(range.high()));
+    return Range.ifOrdered(
+            node.path("value").asDouble(),
+            node.path("low").asDouble(),
+            node.path("high").asDouble())
+        .filter(range -> Double.isFinite(range.high()));
   }
 }

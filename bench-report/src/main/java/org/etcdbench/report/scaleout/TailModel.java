@@ -65,11 +65,12 @@ final class TailModel {
   }
 
   /**
-   * The p99 of an outcome; empty if the model does not reproduce the measured one.
+   * The p99 of an outcome; empty if the model does not reproduce the measured one, or if a busy
+   * machine leaves open whether it would change.
    *
    * @param meanMs the outcome's predicted mean
    */
-  Optional<Range> p99Ms(Outcome outcome, Range meanMs) {
+  Optional<Range> p99Ms(Outcome outcome, Range meanMs, Doubt doubt) {
     if (Math.abs(fittedP99Ms / measuredP99Ms - 1) > MODEL_ERROR) {
       return Optional.empty();
     }
@@ -84,10 +85,11 @@ final class TailModel {
     double ms = Math.max(meanMs.value(), simulatedMs * measuredP99Ms / fittedP99Ms);
     double factor = Math.max(1 + MODEL_ERROR, meanMs.high() / meanMs.value());
     return Optional.of(
-        new Range(
-            ms,
-            Math.max(meanMs.low(), ms / factor),
-            Math.max(ms * factor, uncoveredP99Ms(waitsMs, meanMs.value()).orElse(0))));
+            new Range(
+                ms,
+                doubt.wasBusy() ? meanMs.low() : Math.max(meanMs.low(), ms / factor),
+                Math.max(ms * factor, uncoveredP99Ms(waitsMs, meanMs.value()).orElse(0))))
+        .filter(range -> !doubt.wasBusy() || !range.contains(measuredP99Ms));
   }
 
   /**

@@ -55,8 +55,7 @@ public record TargetCheck(Slo slo, Optional<Forecast.Range> figure, boolean prel
   }
 
   /** A member serves far more than 1% of the writes, so its mean is below their p99. */
-  private static Forecast.Range p99Bounds(
-      Forecast.Range slowestMs, Optional<Forecast.Range> toLeaderMs) {
+  static Forecast.Range p99Bounds(Forecast.Range slowestMs, Optional<Forecast.Range> toLeaderMs) {
     double highMs =
         SLOW_MEMBER_TAIL * slowestMs.high()
             + toLeaderMs.map(Forecast.Range::high).orElse(Double.POSITIVE_INFINITY);
@@ -100,11 +99,14 @@ public record TargetCheck(Slo slo, Optional<Forecast.Range> figure, boolean prel
 
   /** The worst verdict over all targets, tests and outcomes. */
   public static Objective.Verdict verdict(Forecast forecast, List<Slo> slos) {
-    Set<Objective.Verdict> all =
+    return worst(
         forecast.tests().stream()
             .flatMap(test -> test.sizes().stream())
-            .flatMap(size -> slos.stream().map(slo -> of(slo, forecast, size).verdict()))
-            .collect(Collectors.toSet());
+            .flatMap(size -> slos.stream().map(slo -> of(slo, forecast, size))));
+  }
+
+  static Objective.Verdict worst(Stream<TargetCheck> checks) {
+    Set<Objective.Verdict> all = checks.map(TargetCheck::verdict).collect(Collectors.toSet());
     return Stream.of(Objective.Verdict.MISSED, Objective.Verdict.UNKNOWN)
         .filter(all::contains)
         .findFirst()

@@ -8,7 +8,6 @@ import java.util.function.UnaryOperator;
 import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.member.Quorum;
-import org.etcdbench.core.util.Units;
 import org.etcdbench.report.quorum.MeasuredWrites;
 import org.etcdbench.report.scaleout.Forecast.Range;
 import org.etcdbench.report.scaleout.RunModel.Resource;
@@ -16,13 +15,10 @@ import org.etcdbench.report.stats.LogEstimate;
 
 /** The model of one test of writes to the leader, which combines those of its runs. */
 record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
-  /** The model must reproduce the measured latency this closely, and no interval is narrower. */
+  /** The usual error of the model. No interval is narrower. */
   static final double MODEL_ERROR = 0.2;
 
   static final int MIN_RUNS_FOR_INTERVAL = 3;
-
-  /** The allowance for members' processing time per write, which the model omits. */
-  private static final double UNMODELED_MS = 1;
 
   /** The observed relative error in the model's leader CPU cost per follower. */
   private static final double FOLLOWER_COST_ERROR = 0.6;
@@ -61,65 +57,13 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
     return mean(run -> run.predictedMs(change.apply(run.timings())));
   }
 
-  /** Why the model does not describe the measured cluster; empty if it does. */
-  Optional<String> misfit() {
-    return misfit(measuredMs());
-  }
-
-  /** Under a light load, the model's error adds to the latency, so a long one tolerates more. */
-  private Optional<String> misfit(double predictedMs) {
-    boolean concurrent = runs.get(0).concurrent();
-    if (test.throttled() && !concurrent) {
-      return Optional.of(
-          "A CPU quota paused the members, so their latency cannot be predicted; measure with -p member-cpus=shared.");
-    }
-    double measuredMs = measuredMs();
-    double modelMs = modelMs();
-    double referenceMs = concurrent ? measuredMs : Math.max(measuredMs, predictedMs);
-    double allowedMs = modelMs > measuredMs ? mean(RunModel::excessRoundTripMs) : UNMODELED_MS;
-    if (Math.abs(modelMs - measuredMs)
-        <= MODEL_ERROR * referenceMs + (concurrent ? 0 : allowedMs)) {
-      return Optional.empty();
-    }
-    boolean cpusMayExplain = concurrent && modelMs < measuredMs && runs.get(0).cpus().isEmpty();
-    return Optional.of(
-        "The model gives "
-            + Units.time(modelMs)
-            + " for "
-            + test.row().voters()
-            + " members, but "
-            + Units.time(measuredMs)
-            + " was measured"
-            + (cpusMayExplain
-                ? "; if the leader's CPUs are the limit, give their number with --cpus."
-                : ", so it does not describe this test."));
-  }
-
   /** The resource that is saturated in most runs; empty if there is none. */
-  private Optional<Resource> limit(Outcome outcome) {
+  Optional<Resource> limit(Outcome outcome) {
     List<Resource> limits =
         runs.stream().flatMap(run -> run.limit(outcome.of(run.timings())).stream()).toList();
     return limits.stream()
         .filter(one -> 2 * Collections.frequency(limits, one) >= runs.size())
         .findFirst();
-  }
-
-  private Optional<String> obstacle(Resource limit) {
-    if (test.row().clients().isEmpty()) {
-      return Optional.of(
-          limit == Resource.SHARED_MACHINE
-              ? "The members and other processes would keep the machine's CPUs busy, which the model does not cover; measure again when the machine is idle, or at a lower rate."
-              : "This rate would nearly saturate the cluster, so its latency cannot be predicted.");
-    }
-    return runs.get(0).concurrent() && limit == Resource.SHARED_MACHINE
-        ? Optional.of(
-            "The members would compete for the CPUs of one machine, which the model does not cover; only a measurement of that size can tell.")
-        : Optional.empty();
-  }
-
-  /** Why a latency that was predicted for an outcome must be withheld; empty if it need not be. */
-  Optional<String> withheld(Outcome outcome, double predictedMs) {
-    return misfit(predictedMs).or(() -> limit(outcome).flatMap(this::obstacle));
   }
 
   /**
@@ -132,13 +76,20 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
    */
   Forecast.Size predict(
       Outcome outcome,
+      Doubts doubts,
       Optional<ScenarioResult> measured,
       List<ScenarioResult> sameCluster,
       Optional<TailModel> tail,
       Optional<WriteLatency> remedied,
       Optional<Forecast.Clients> clients) {
     Optional<Resource> limit = limit(outcome);
-    Optional<String> withheld = withheld(outcome, predictedMs(outcome::of));
+    Optional<String> obstacle = doubts.obstacle(outcome);
+    Doubt doubt =
+        obstacle.isPresent() ? Doubt.NONE : doubts.about(outcome, predictedMs(outcome::of));
+    Range latency = latencyMs(outcome, limit, doubt);
+    // beside a useful figure for all members, a wide one for the leader does no harm
+    boolean useful = clients.isPresent() || doubt.allows(latency, measuredMs());
+    Optional<String> withheld = obstacle.or(() -> doubt.reason().filter(any -> !useful));
     Optional<Forecast.Members> assumed = Optional.of(outcome.assumed(typical.timings()));
     if (withheld.isPresent()) {
       return new Forecast.Size(
@@ -155,7 +106,6 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
           clients,
           sameCluster);
     }
-    Range latency = latencyMs(outcome, limit);
     // Little's law, scaled to the measured throughput
     double scale = test.row().okPerSec() * measuredMs();
     boolean closed = test.row().clients().isPresent();
@@ -174,7 +124,7 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
                 .map(one -> one == Resource.LEADER_CPU ? "leader CPU" : "leader's network link")
                 .orElse(Forecast.NO_LIMIT)),
         outcome.label(),
-        tail.flatMap(model -> model.p99Ms(outcome, latency)),
+        tail.flatMap(model -> model.p99Ms(outcome, latency, doubt)),
         measured,
         assumed,
         remedied.map(new OutcomeCauses(WriteLatency.toLeader(this), outcome)::find),
@@ -182,7 +132,7 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
         sameCluster);
   }
 
-  private Range latencyMs(Outcome outcome, Optional<Resource> limit) {
+  private Range latencyMs(Outcome outcome, Optional<Resource> limit, Doubt doubt) {
     double predictedMs = predictedMs(outcome::of);
     double cpuError =
         limit.equals(Optional.of(Resource.LEADER_CPU))
@@ -201,9 +151,14 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
         Math.hypot(
             Math.hypot(Math.log1p(MODEL_ERROR), cpuError),
             Math.hypot(residualError, runError(ofRuns)));
-    return Minimum.limit(
-        new Range(predictedMs, predictedMs / Math.exp(logError), predictedMs * Math.exp(logError)),
-        mean(run -> new Minimum(run).toLeaderMs(outcome.of(run.timings()))));
+    return doubt.withOtherCpuUse(
+        Minimum.limit(
+            doubt.withMisfit(
+                new Range(
+                    predictedMs,
+                    predictedMs / Math.exp(logError),
+                    predictedMs * Math.exp(logError))),
+            mean(run -> new Minimum(run).toLeaderMs(outcome.of(run.timings())))));
   }
 
   /** The model of the p99; empty for concurrent clients, and without a measured p99. */

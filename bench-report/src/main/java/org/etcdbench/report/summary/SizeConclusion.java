@@ -7,7 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.core.util.Words;
 import org.etcdbench.report.metric.Metrics;
@@ -136,12 +138,29 @@ record SizeConclusion(
    * The largest loss, or else the first change, so that a gain cannot hide a possible loss. Only a
    * gain that dwarfs the other changes, such as that from removing a slow minority, comes first.
    */
-  private static HeadlineChange mainOf(List<HeadlineChange> candidates) {
+  private static HeadlineChange mainOf(List<HeadlineChange> all) {
+    List<HeadlineChange> candidates =
+        all.stream().filter(one -> all.stream().noneMatch(other -> covers(other, one))).toList();
     return candidates.stream()
         .filter(one -> isStated(one) && isLoss(one))
         .max(IMPORTANCE)
         .or(() -> candidates.stream().filter(one -> dwarfsOthers(one, candidates)).findFirst())
         .orElse(candidates.get(0));
+  }
+
+  /**
+   * At a fixed rate, the latency over all members is what clients see, and what a prediction leads
+   * with. It stands for that at the leader, unless only the latter is a loss.
+   */
+  private static boolean covers(HeadlineChange overAll, HeadlineChange toLeader) {
+    return overAll.scenario().target().equals(Target.ALL)
+        && toLeader.scenario().target().equals(Target.LEADER)
+        && overAll.scenario().load() instanceof OpenLoad
+        && overAll.scenario().operation() == toLeader.scenario().operation()
+        && overAll.load().equals(toLeader.load())
+        && isMeasuredLatency(overAll)
+        && (isStated(overAll) || !isStated(toLeader))
+        && (isLoss(overAll) || !isLoss(toLeader) || !isStated(toLeader));
   }
 
   private static boolean dwarfsOthers(HeadlineChange gain, List<HeadlineChange> all) {

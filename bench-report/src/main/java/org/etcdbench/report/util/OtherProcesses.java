@@ -26,6 +26,9 @@ public final class OtherProcesses {
   /** Their use includes kernel work for the test, which reaches 7% on an otherwise idle machine. */
   private static final double LIMIT_PCT = 15;
 
+  /** Under a light load, members wait for a CPU only if other processes leave few of them free. */
+  private static final double LIGHT_LIMIT_PCT = 30;
+
   /**
    * With members elsewhere, other processes matter only once the generator may wait for a CPU. The
    * limit also leaves room for local members that were not recognized or monitored.
@@ -39,25 +42,49 @@ public final class OtherProcesses {
 
   /** Their highest use during these tests, without a final period; empty if it was negligible. */
   public static Optional<String> clause(Stream<ScenarioResult> rows) {
-    return rows.flatMap(row -> besideMembersPct(row).stream())
+    return rows.flatMap(row -> notableBesideMembersPct(row).stream())
         .max(Comparator.naturalOrder())
-        .filter(pct -> pct > LIMIT_PCT)
         .map(pct -> "Other processes used up to " + Math.round(pct) + "% of the CPU");
   }
 
   /** A sentence on a machine that was busy during the selected tests; empty if it was not. */
   public static Optional<String> warning(
       List<BenchResult> results, Predicate<ScenarioResult> selected) {
-    // strace, which simulates slow disks, would count as another process
     List<ScenarioResult> rows =
         results.stream()
-            .filter(result -> result.environment().whatIf() == null)
+            .filter(OtherProcesses::isKnown)
             .flatMap(result -> result.scenarios().stream())
             .filter(selected)
             .toList();
     return clause(rows.stream())
         .or(() -> generatorClause(rows))
         .map(text -> text + "; run again when the machine is idle.");
+  }
+
+  /** Their use during a test of a result; empty if it was too low to change the figures. */
+  public static Optional<Double> notablePct(BenchResult result, ScenarioResult row) {
+    return notableBesideMembersPct(row)
+        .or(() -> notableBesideGeneratorPct(row))
+        .filter(any -> isKnown(result));
+  }
+
+  /** strace, which simulates slow disks, would count as another process. */
+  private static boolean isKnown(BenchResult result) {
+    return result.environment().whatIf() == null;
+  }
+
+  private static Optional<Double> notableBesideMembersPct(ScenarioResult row) {
+    return besideMembersPct(row)
+        .filter(pct -> pct > (isLight(row.scenario()) ? LIGHT_LIMIT_PCT : LIMIT_PCT));
+  }
+
+  private static Optional<Double> notableBesideGeneratorPct(ScenarioResult row) {
+    return Optional.of(besideGeneratorPct(row))
+        .filter(pct -> pct > GENERATOR_LIMIT_PCT && besideMembersPct(row).isEmpty());
+  }
+
+  private static boolean isLight(Scenario test) {
+    return test.load() instanceof OpenLoad open && open.peakPerSec() <= LIGHT_PER_SEC;
   }
 
   /** Known only if all members are monitored, and run on the generator's machine. */
@@ -67,9 +94,7 @@ public final class OtherProcesses {
 
   private static Optional<String> generatorClause(List<ScenarioResult> rows) {
     return rows.stream()
-        .filter(row -> besideMembersPct(row).isEmpty())
-        .map(OtherProcesses::besideGeneratorPct)
-        .filter(pct -> pct > GENERATOR_LIMIT_PCT)
+        .flatMap(row -> notableBesideGeneratorPct(row).stream())
         .max(Comparator.naturalOrder())
         .map(
             pct ->
@@ -113,7 +138,7 @@ public final class OtherProcesses {
   private static OptionalDouble membersPct(Scenario test, RunResult run) {
     List<MemberMetrics> members = run.observations().map(Observations::members).orElse(List.of());
     List<String> here = run.observations().map(Observations::here).orElse(List.of());
-    boolean light = test.load() instanceof OpenLoad open && open.peakPerSec() <= LIGHT_PER_SEC;
+    boolean light = isLight(test);
     boolean allKnown =
         !members.isEmpty()
             && run.before().others().isEmpty()

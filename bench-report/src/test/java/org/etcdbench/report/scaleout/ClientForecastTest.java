@@ -87,12 +87,11 @@ class ClientForecastTest {
   }
 
   @Test
-  void warnsOfSlowMembersEvenIfTheSmallChangeAtTheLeaderIsWithheld() {
+  void warnsOfSlowMembersEvenIfAMisfitLeavesTheChangeAtTheLeaderOpen() {
     Forecast forecast =
         predict(new WriteSamples().row(ONE, 5, 1, 1, 1).build(), List.of(28.0), List.of());
 
-    assertThat(size(forecast).latencyMs()).isEmpty();
-    assertThat(forecast.predictsAnything()).isTrue();
+    assertThat(size(forecast).latencyMs().orElseThrow().contains(5)).isTrue();
     assertThat(clients(forecast).slowMembers()).hasSize(2);
   }
 
@@ -102,7 +101,8 @@ class ClientForecastTest {
     Forecast forecast = predict(busy, List.of(28.0), List.of());
     StringBuilder text = new StringBuilder();
 
-    new TerminalWriter(400, false).writeSummary(ForecastView.of(forecast, List.of()), text);
+    new TerminalWriter(400, false)
+        .writeSummary(ForecastView.of(new SavedForecast(forecast, List.of())), text);
 
     assertThat(size(forecast).clients()).isEmpty();
     assertThat(text).contains("writes to the leader", "Every client of a slow member");
@@ -123,7 +123,7 @@ class ClientForecastTest {
         SavedPredictions.parse(
             SavedPredictions.parse("[]").with(new SavedForecast(SLOW_MINORITY, List.of())));
 
-    assertThat(clients(saved.newest(THREE).orElseThrow().forecast()))
+    assertThat(clients(saved.leading(THREE).orElseThrow().forecast()))
         .isEqualTo(clients(SLOW_MINORITY));
   }
 }

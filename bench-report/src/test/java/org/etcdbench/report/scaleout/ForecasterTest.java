@@ -89,12 +89,15 @@ class ForecasterTest {
             new WriteSamples().row(ONE, 7, 3, 3, 3),
             NewMembers.of(List.of(28.0), List.of(), OptionalDouble.empty()));
 
-    assertThat(sizes.get(0).latencyMs()).isEmpty();
+    // the unexplained 3.5 ms may disappear or double
+    Forecast.Range five = sizes.get(0).latencyMs().orElseThrow();
+    assertThat(five.low()).isLessThan(3.5);
+    assertThat(five.high()).isGreaterThan(10.5);
     assertThat(sizes.get(1).latencyMs().orElseThrow().value()).isCloseTo(32, withinPercentage(5));
   }
 
   @Test
-  void withholdsWhatTheModelCannotReproduce() {
+  void withholdsWhatAMisfitLeavesUndecided() {
     assertThat(predict(new WriteSamples().row(ONE, 12, 3, 3, 3), NewMembers.EQUAL))
         .allSatisfy(
             size -> {
@@ -164,9 +167,10 @@ class ForecasterTest {
     StringBuilder markdown = new StringBuilder();
     StringBuilder json = new StringBuilder();
 
-    TerminalWriter.USUAL.writeSummary(ForecastView.of(forecast, List.of()), text);
-    MarkdownWriter.write(ForecastView.of(forecast, List.of()), markdown);
-    ForecastJson.write(forecast, List.of(), json);
+    TerminalWriter.USUAL.writeSummary(
+        ForecastView.of(new SavedForecast(forecast, List.of())), text);
+    MarkdownWriter.write(ForecastView.of(new SavedForecast(forecast, List.of())), markdown);
+    ForecastJson.write(new SavedForecast(forecast, List.of()), json);
 
     assertThat(text.toString()).containsPattern("3 +measured").containsPattern("5 +predicted");
     assertThat(text.toString().lines()).allMatch(line -> line.length() <= 80);

@@ -32,7 +32,8 @@ class MeasuredSizesTest {
 
   private static String text(Forecast forecast) throws IOException {
     StringBuilder text = new StringBuilder();
-    new TerminalWriter(400, false).writeSummary(ForecastView.of(forecast, List.of()), text);
+    new TerminalWriter(400, false)
+        .writeSummary(ForecastView.of(new SavedForecast(forecast, List.of())), text);
     return text.toString();
   }
 

@@ -80,6 +80,19 @@ class PredictionCheckTest {
   }
 
   @Test
+  void saysInWhichDirectionThePredictionMissed() throws IOException {
+    PredictionCheck slower = check(new WriteSamples().row(ONE, 12, 3, 3, 3), removing("m4", "m5"));
+    PredictionCheck faster = check(new WriteSamples().row(ONE, 1, 3, 3, 3), removing("m4", "m5"));
+
+    assertThat(PredictionCheckView.verdicts(List.of(slower)).get(0))
+        .contains("worse")
+        .doesNotContain("better");
+    assertThat(PredictionCheckView.verdicts(List.of(faster)).get(0))
+        .contains("better")
+        .doesNotContain("worse");
+  }
+
+  @Test
   void namesEachAssumptionThatDidNotHold() throws IOException {
     WriteSamples after =
         new WriteSamples().named("m2", "m1", "m3", "m4", "m6").row(ONE, 4, 3, 3, 3, 28, 15);

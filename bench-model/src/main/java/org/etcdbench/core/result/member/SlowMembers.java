@@ -1,5 +1,6 @@
 package org.etcdbench.core.result.member;
 
+import com.google.common.collect.Sets;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +18,8 @@ import java.util.stream.Collectors;
  * @param distant the names of those far from the leader
  */
 public record SlowMembers(Set<String> disks, Set<String> distant) {
+  public static final SlowMembers NONE = new SlowMembers(Set.of(), Set.of());
+
   /** A member is slow if it takes twice the time of the best, plus this much. */
   private static final double MARGIN_MS = 2;
 
@@ -31,6 +34,11 @@ public record SlowMembers(Set<String> disks, Set<String> distant) {
   /** Returns whether a time exceeds twice the best time plus a margin. */
   public static boolean standsOut(double ms, double bestMs) {
     return standsOut(ms, bestMs, MARGIN_MS);
+  }
+
+  /** Returns whether a round trip is too long for members at one site. */
+  public static boolean isFar(double roundTripMs) {
+    return standsOut(roundTripMs, 0, ROUND_TRIP_MARGIN_MS);
   }
 
   private static boolean standsOut(double ms, double bestMs, double marginMs) {
@@ -70,6 +78,18 @@ public record SlowMembers(Set<String> disks, Set<String> distant) {
   /** Whether all members are alike. */
   public boolean isEmpty() {
     return disks.isEmpty() && distant.isEmpty();
+  }
+
+  /** The names of all slow members, sorted. */
+  public Set<String> names() {
+    return new TreeSet<>(Sets.union(disks, distant));
+  }
+
+  /** Those of the slow members that a cluster has. */
+  public SlowMembers among(Quorum cluster) {
+    Set<String> present =
+        cluster.inOrder().stream().map(MemberTiming::name).collect(Collectors.toSet());
+    return new SlowMembers(Sets.intersection(disks, present), Sets.intersection(distant, present));
   }
 
   /** Whether a member has a slow disk or is distant. */

@@ -1,17 +1,16 @@
-package org.etcdbench.cli.results;
+package org.etcdbench.cli.options;
 
 import java.util.Locale;
 import java.util.function.Supplier;
 import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.SideFiles;
-import org.etcdbench.cli.options.Heading;
 import org.etcdbench.report.doc.Document;
 import org.etcdbench.report.write.MarkdownWriter;
 import picocli.CommandLine.Option;
 
-/** Options that select the output format of {@code compare}. */
+/** Options that select text, JSON, a page or Markdown. */
 @Heading(Heading.Group.OUTPUT)
-final class CompareFormatOption {
+public final class DocumentFormatOption {
   @Option(
       names = {"-o", "--output"},
       paramLabel = "FORMAT",
@@ -35,12 +34,12 @@ final class CompareFormatOption {
     }
   }
 
-  boolean isText() {
+  public boolean isText() {
     return !json && format == Format.TEXT;
   }
 
   /** The output in any other format. The HTML page embeds the JSON. */
-  SideFiles.Content content(Supplier<Document> page, SideFiles.Content data) {
+  public SideFiles.Content content(Supplier<Document> page, SideFiles.Content data) {
     if (json || format == Format.JSON) {
       return data;
     }
