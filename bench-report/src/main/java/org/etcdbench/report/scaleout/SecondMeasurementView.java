@@ -20,12 +20,6 @@ import org.etcdbench.report.summary.ResultCommand;
 
 /** Says how to measure an existing cluster again after the change that was predicted. */
 public final class SecondMeasurementView {
-  /**
-   * The slowest reads took about 5 times as long as a slow minority's sync, or a slow majority's
-   * write.
-   */
-  private static final int READ_FACTOR = 5;
-
   /** The slowest reads through a member take about this multiple of their mean. */
   private static final int TAIL_FACTOR = 2;
 
@@ -155,7 +149,8 @@ public final class SecondMeasurementView {
             .max()
             .orElse(0);
     if (causes.stream().noneMatch(Forecast.Causes::slowQuorum)
-        && Math.max(readMs, READ_FACTOR * memberMs) < EarlyStop.DEFAULT_LIMIT.toMillis()) {
+        && Math.max(readMs, StopLimits.READ_FACTOR * memberMs)
+            < EarlyStop.DEFAULT_LIMIT.toMillis()) {
       return Optional.empty();
     }
     double slowestMs =
@@ -163,6 +158,6 @@ public final class SecondMeasurementView {
             .flatMap(size -> size.latencyMs().stream())
             .mapToDouble(Forecast.Range::value)
             .reduce(memberMs, Math::max);
-    return Optional.of(Math.max(readMs, READ_FACTOR * slowestMs) * Units.NS_PER_MS);
+    return Optional.of(Math.max(readMs, StopLimits.READ_FACTOR * slowestMs) * Units.NS_PER_MS);
   }
 }

@@ -23,6 +23,12 @@ public final class StopLimits {
   /** A limit with a smaller margin would probably stop the load again. */
   private static final int LEAST_HEADROOM = 2;
 
+  /**
+   * The slowest reads took about 5 times as long as a slow minority's sync, or a slow majority's
+   * write.
+   */
+  public static final int READ_FACTOR = 5;
+
   private StopLimits() {}
 
   /** Whether a limit that may be suggested leaves room above reads of this duration. */
