@@ -106,6 +106,28 @@ class DiagnoseIT {
     }
   }
 
+  @Test
+  void oneOfThreeMembersIsNoPassAndTheSuggestedCommandReadsAll() throws Exception {
+    try (LocalClusters clusters = EtcdForTests.clusters("diagnose-unread");
+        Cluster cluster = clusters.open(3, "live")) {
+      String one = "diagnose --fail-on critical --interval 1s --endpoints " + urls(cluster).get(0);
+
+      JsonNode some = json(one, ExitCode.INCONCLUSIVE);
+      String suggested = some.at("/commands/0").asText();
+      JsonNode all = json(suggested.substring(suggested.indexOf("diagnose ")), ExitCode.OK);
+
+      assertThat(some.path("headline").asText()).contains("1 of 3");
+      assertThat(some.path("unreadMembers")).hasSize(2);
+      assertThat(all.path("unreadMembers")).isEmpty();
+      assertThat(all.path("commands").toString()).doesNotContain("--cluster-members");
+    }
+  }
+
+  private static JsonNode json(String command, int code) throws IOException {
+    return new ObjectMapper()
+        .readTree(CliRun.runBare((command + " --json").split(" ", -1)).endsWith(code).out());
+  }
+
   private static JsonNode awaitQuorum(String[] options, String quorum) throws Exception {
     AtomicReference<JsonNode> json = new AtomicReference<>();
     Await.until(

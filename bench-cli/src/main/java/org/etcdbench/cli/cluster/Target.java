@@ -95,7 +95,7 @@ public record Target(List<MemberAddress> members, Access access, Time time, List
     return of(cluster.urls(), cluster.access(), surroundings.time());
   }
 
-  private static Optional<StandingCluster> standing(Surroundings surroundings, String name)
+  static Optional<StandingCluster> standing(Surroundings surroundings, String name)
       throws ClusterException {
     try {
       return TestClusters.of(surroundings).find(name);

@@ -1,7 +1,9 @@
 package org.etcdbench.cli.cluster;
 
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.etcdbench.cli.console.Surroundings;
@@ -9,6 +11,8 @@ import org.etcdbench.cli.options.AccessOptions;
 import org.etcdbench.cli.options.ClientUrls;
 import org.etcdbench.cli.options.EtcdctlVariables;
 import org.etcdbench.cluster.ClusterException;
+import org.etcdbench.cluster.local.StandingCluster;
+import org.etcdbench.core.result.Invocation.Argument;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -81,6 +85,24 @@ public final class TargetOptions {
     Target target = clusterMembers ? named.ofAllMembers() : named;
     target.leftOut().forEach(progress);
     return target;
+  }
+
+  /**
+   * Returns the options that reach the cluster of {@code --name}, for commands that lack that
+   * option; empty without it.
+   */
+  public List<Argument> ofNamedCluster(Surroundings surroundings) throws ClusterException {
+    Optional<StandingCluster> cluster =
+        name == null ? Optional.empty() : Target.standing(surroundings, name);
+    List<Argument> options = new ArrayList<>();
+    cluster.ifPresent(
+        found -> options.add(new Argument("--endpoints", found.urls().get(0).toString())));
+    cluster
+        .filter(any -> access.given().isEmpty())
+        .map(UpCommand::access)
+        .orElse(Map.of())
+        .forEach((option, value) -> options.add(new Argument("--" + option, value)));
+    return options;
   }
 
   /** Returns the name of a given option that requires a cluster, if any. */

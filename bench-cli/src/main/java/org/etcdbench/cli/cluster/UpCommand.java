@@ -257,7 +257,7 @@ public final class UpCommand implements Callable<Integer> {
   }
 
   /** Returns the TLS and authentication options needed to connect, by option name. */
-  private static Map<String, String> access(StandingCluster cluster) {
+  static Map<String, String> access(StandingCluster cluster) {
     Map<String, String> options = new LinkedHashMap<>();
     cluster
         .secured()

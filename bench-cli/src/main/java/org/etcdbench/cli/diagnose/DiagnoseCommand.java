@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import javax.net.ssl.SSLException;
 import org.etcdbench.cli.cluster.Target;
@@ -18,6 +19,7 @@ import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.InputFiles;
+import org.etcdbench.cli.console.Invocations;
 import org.etcdbench.cli.console.LiveDisplay;
 import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.Steps;
@@ -33,9 +35,11 @@ import org.etcdbench.cli.options.MetricsUrlsOption;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.cluster.operate.Operator;
+import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.util.ShellWords;
 import org.etcdbench.diagnose.evidence.Diagnoser;
+import org.etcdbench.diagnose.report.DiagnosisCommands;
 import org.etcdbench.diagnose.report.DiagnosisJson;
 import org.etcdbench.diagnose.report.DiagnosisView;
 import org.etcdbench.diagnose.report.SnapshotProfile;
@@ -44,6 +48,7 @@ import org.etcdbench.diagnose.rules.EvidenceException;
 import org.etcdbench.diagnose.rules.Snapshot;
 import org.etcdbench.diagnose.snapshot.SnapshotReader;
 import org.etcdbench.report.export.OutputKind;
+import org.etcdbench.report.summary.ResultCommand;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -94,7 +99,21 @@ public final class DiagnoseCommand implements Callable<Integer> {
   private static final String HTML = "--html";
   private static final String PROFILE = "--profile";
   private static final String INTERVAL = "--interval";
+  private static final String ALL_MEMBERS = "--cluster-members";
   private static final Duration LIVE_INTERVAL = Duration.ofSeconds(5);
+
+  /** The options that reach a cluster, which {@code predict} has too. */
+  private static final Set<String> OF_CLUSTER =
+      Set.of(
+          "--endpoints",
+          "--cacert",
+          "--cert",
+          "--key",
+          "--insecure-skip-tls-verify",
+          "--server-name",
+          "--user",
+          "--password-file",
+          MetricsUrlsOption.NAME);
 
   private final Surroundings surroundings;
 
@@ -144,7 +163,7 @@ public final class DiagnoseCommand implements Callable<Integer> {
       names = "--fail-on",
       paramLabel = "LEVEL",
       description =
-          "Exit with the code of the answer if it is at least this serious: critical (15), warning (14) or incomplete (11). Default: exit with 0.")
+          "Exit with the code of the answer if it is at least this serious: critical (15), warning (14) or incomplete (11). Otherwise exit with 11 if --endpoints left out members. Default: exit with 0.")
   private @Nullable Level failOn;
 
   @Heading(Heading.Group.OUTPUT)
@@ -186,10 +205,10 @@ public final class DiagnoseCommand implements Callable<Integer> {
       throw new UsageException(
           PROFILE + " requires a snapshot; save one with etcdctl snapshot save, and pass it too");
     }
-    DiagnosisView view = new DiagnosisView(diagnosis);
+    DiagnosisView view = new DiagnosisView(diagnosis, commands());
 
     if (json.asked()) {
-      CommandOutput.print(spec, out -> out.append(DiagnosisJson.of(diagnosis)));
+      CommandOutput.print(spec, out -> out.append(DiagnosisJson.of(view)));
     } else {
       new SummaryOutput(surroundings.screen(), spec.commandLine().getOut())
           .print(view.withKeyNames(), full);
@@ -202,13 +221,38 @@ public final class DiagnoseCommand implements Callable<Integer> {
           html,
           OutputKind.DIAGNOSIS_PAGE,
           CommandOutput.page(
-              view.document().titled("etcd diagnosis"),
-              out -> out.append(DiagnosisJson.of(diagnosis))));
+              view.document().titled("etcd diagnosis"), out -> out.append(DiagnosisJson.of(view))));
     }
     if (profile != null) {
       writeProfile(new SnapshotProfile(largest.orElseThrow()), profile, side);
     }
-    return side.code(exitCode(view.status()));
+    return side.code(exitCode(view));
+  }
+
+  private boolean isLive() {
+    return !endpoints.isEmpty() || spec.commandLine().getParseResult().hasMatchedOption("--name");
+  }
+
+  private DiagnosisCommands commands() throws ClusterException {
+    String program = surroundings.screen().program();
+    if (!isLive()) {
+      return new DiagnosisCommands(program, Optional.empty(), Optional.empty());
+    }
+    Invocation given = Invocations.of(spec);
+    List<Invocation.Argument> cluster = new ArrayList<>(members.ofNamedCluster(surroundings));
+    given.arguments().stream()
+        .filter(one -> OF_CLUSTER.contains(String.valueOf(one.option())))
+        .forEach(cluster::add);
+    // standard input cannot be read again
+    List<String> named =
+        files.stream().filter(file -> !file.equals(InputFiles.STDIN)).map(Path::toString).toList();
+    ResultCommand same = ResultCommand.stored(given).withOperands(named);
+    return new DiagnosisCommands(
+        program,
+        Optional.of(cluster),
+        same.has(ALL_MEMBERS)
+            ? Optional.empty()
+            : Optional.of(same.with(ALL_MEMBERS).text(program)));
   }
 
   private void writeProfile(SnapshotProfile shaped, Path file, SideFiles side) {
@@ -233,8 +277,7 @@ public final class DiagnoseCommand implements Callable<Integer> {
       throws IOException, ClusterException, InterruptedException, EvidenceException {
     Optional<Duration> between = Optional.ofNullable(interval).map(DiagnoseCommand::interval);
     Optional<PrometheusOptions.Query> query = prometheus.query(surroundings.time().now());
-    boolean live =
-        !endpoints.isEmpty() || spec.commandLine().getParseResult().hasMatchedOption("--name");
+    boolean live = isLive();
     if (!live && members.given().isPresent()) {
       throw new UsageException(members.given().get() + " requires --endpoints");
     }
@@ -300,9 +343,14 @@ public final class DiagnoseCommand implements Callable<Integer> {
   }
 
   /** The code of the answer, if that is at least as serious as {@code --fail-on} asks. */
-  private int exitCode(DiagnosisView.Status status) {
-    if (failOn == null || status.compareTo(failOn.status) > 0) {
+  private int exitCode(DiagnosisView view) {
+    DiagnosisView.Status status = view.status();
+    if (failOn == null) {
       return ExitCode.OK;
+    }
+    if (status.compareTo(failOn.status) > 0) {
+      // a member that was not read may have a problem of any level
+      return view.queriedOnlySome() ? ExitCode.INCONCLUSIVE : ExitCode.OK;
     }
     return switch (status) {
       case CRITICAL -> ExitCode.CRITICAL;

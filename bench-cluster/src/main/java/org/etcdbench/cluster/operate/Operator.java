@@ -23,6 +23,7 @@ import org.etcdbench.cluster.MemberStatuses;
 import org.etcdbench.cluster.grpc.Tokens;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.RoundTrips;
 import org.etcdbench.core.result.member.ActiveAlarm;
 import org.etcdbench.core.result.member.DataHashes;
 import org.etcdbench.core.result.member.DefragReport;
@@ -100,6 +101,16 @@ public final class Operator implements AutoCloseable {
   /** Returns each member's health, in URL order. */
   public List<MemberHealth> health() throws InterruptedException {
     return new HealthCheck(members).run();
+  }
+
+  /**
+   * Times reads to find the round trips between the leader and the other voters, for up to 4 s.
+   *
+   * @param leader its name in {@link #statuses}
+   * @return empty if a member does not respond
+   */
+  public Optional<RoundTrips> roundTrips(String leader) throws InterruptedException {
+    return control.roundTrips(leader);
   }
 
   /**

@@ -5,6 +5,7 @@ import static org.etcdbench.core.util.Units.MS_PER_S;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.etcdbench.cluster.metrics.LifetimeReader.Lifetime;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.RoundTrips;
@@ -43,15 +44,19 @@ public final class PeerRoundTrips {
     for (MemberStatus member : members) {
       ofLeader
           .histogram(METRIC + "{To=" + member.id() + "}")
-          .filter(reports -> reports.count() >= PROBERS * MIN_REPORTS)
-          .map(
-              reports ->
-                  MS_PER_S * reports.mean().orElseThrow() / settledShare(reports.count() / PROBERS))
+          .flatMap(reports -> capMs(reports.count(), reports.mean().orElse(0)))
           .ifPresent(
               ms -> limited.computeIfPresent(member.name(), (name, own) -> Math.min(own, ms)));
     }
     return new RoundTrips(
         measured.leader(), limited, measured.clientMs(), measured.clientMsByMember());
+  }
+
+  /** The longest round trip that etcd's reports on a peer allow; empty if they are too few. */
+  public static Optional<Double> capMs(long reports, double meanSec) {
+    return reports < PROBERS * MIN_REPORTS
+        ? Optional.empty()
+        : Optional.of(MS_PER_S * meanSec / settledShare(reports / PROBERS));
   }
 
   /** The ratio of the first reports' mean to the true round trip. */

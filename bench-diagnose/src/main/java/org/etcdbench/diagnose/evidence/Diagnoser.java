@@ -29,11 +29,13 @@ import org.etcdbench.diagnose.rules.Conclusions;
 import org.etcdbench.diagnose.rules.EvidenceException;
 import org.etcdbench.diagnose.rules.History;
 import org.etcdbench.diagnose.rules.HistoryRules;
+import org.etcdbench.diagnose.rules.MemberSpeeds;
 import org.etcdbench.diagnose.rules.MetricRules;
 import org.etcdbench.diagnose.rules.MetricsDump;
 import org.etcdbench.diagnose.rules.Problem;
 import org.etcdbench.diagnose.rules.Signal;
 import org.etcdbench.diagnose.rules.Source;
+import org.etcdbench.diagnose.rules.SpeedRules;
 import org.etcdbench.diagnose.snapshot.SnapshotReader;
 import org.etcdbench.diagnose.snapshot.SnapshotRules;
 import org.etcdbench.diagnose.status.ClusterRules;
@@ -53,7 +55,7 @@ public final class Diagnoser {
   private final List<String> sources = new ArrayList<>();
   private final Conclusions found = new Conclusions();
   private boolean asked;
-  private boolean hasLiveMetrics;
+  private LiveCluster.Reading live = LiveCluster.Reading.NONE;
   private @Nullable History history;
 
   public Diagnoser(Time time) {
@@ -131,12 +133,11 @@ public final class Diagnoser {
   public void ask(
       Operator operator, Access access, List<URI> metricsUrls, Duration interval, boolean required)
       throws ClusterException, InterruptedException {
-    List<MetricsDump> scraped =
+    live =
         new LiveCluster(operator, access, metricsUrls, time)
             .read(interval, required, collected.outputs(), found);
-    MetricRules.check(scraped, Optional.of(interval), dump -> false, found);
+    MetricRules.check(live.dumps(), Optional.of(interval), dump -> false, found);
     asked = true;
-    hasLiveMetrics = !scraped.isEmpty();
     sources.add(Units.count(operator.urls().size(), "endpoint") + " (status, health and metrics)");
   }
 
@@ -171,6 +172,12 @@ public final class Diagnoser {
       HistoryRules.quorumAtEnd(history)
           .ifPresent(quorum -> quorum.report(Source.PROMETHEUS, found));
     }
+    boolean hasLiveMetrics = !live.dumps().isEmpty();
+    MemberSpeeds speeds =
+        status.separateClusters().size() > 1
+            ? MemberSpeeds.UNKNOWN
+            : MemberSpeeds.of(hasLiveMetrics ? live.dumps() : dumps, live.roundTripsMs());
+    new SpeedRules(speeds, found).check();
     collected.failures().stream()
         .map(one -> one.problem().in(status.namesOf(one.identifiers())))
         .sorted(Comparator.comparing(Problem::severity))
@@ -206,6 +213,8 @@ public final class Diagnoser {
         found.gaps(),
         status.separateClusters(),
         found.quorum().orElse(null),
+        found.unread().orElse(null),
+        speeds,
         quotaBytes.orElse(null),
         files.hasLogs() ? logs : null,
         logs.unusualWarnings(),

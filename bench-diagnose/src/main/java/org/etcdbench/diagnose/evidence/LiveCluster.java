@@ -19,6 +19,7 @@ import org.etcdbench.cluster.metrics.ServerIds;
 import org.etcdbench.cluster.operate.Operator;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.RoundTrips;
 import org.etcdbench.core.result.member.MemberEntry;
 import org.etcdbench.core.result.member.MemberHealth;
 import org.etcdbench.core.time.Time;
@@ -47,12 +48,22 @@ record LiveCluster(Operator operator, Access access, List<URI> metricsUrls, Time
   private record MetricsUrl(String member, URI url) {}
 
   /**
-   * Adds the status to the outputs, and returns up to two dumps of each member's metrics.
+   * What only running members show.
+   *
+   * @param dumps up to two of each member's metrics
+   * @param roundTripsMs between the leader and each follower, by ID; empty if they were not timed
+   */
+  record Reading(List<MetricsDump> dumps, Map<String, Double> roundTripsMs) {
+    static final Reading NONE = new Reading(List.of(), Map.of());
+  }
+
+  /**
+   * Adds the status to the outputs, and returns the rest.
    *
    * @param required whether there is no other evidence
    * @throws ClusterException if it is required and no member responds, as with a wrong CA
    */
-  List<MetricsDump> read(Duration interval, boolean required, Outputs outputs, Conclusions found)
+  Reading read(Duration interval, boolean required, Outputs outputs, Conclusions found)
       throws ClusterException, InterruptedException {
     List<MemberStatus> unnamed = operator.statuses();
     List<MemberEntry> listed = memberList(unnamed, required, found);
@@ -106,7 +117,26 @@ record LiveCluster(Operator operator, Access access, List<URI> metricsUrls, Time
             .filter(MemberStatus::answered)
             .<Observation>map(status -> new Status(MemberState.of(status), null))
             .toList());
-    return scrapeTwice(pages, interval, outputs, found);
+    List<MetricsDump> dumps = scrapeTwice(pages, interval, outputs, found);
+    return new Reading(dumps, dumps.isEmpty() ? Map.of() : roundTripsMs(unnamed));
+  }
+
+  /** Call it after the dumps, so that they do not count its reads. */
+  private Map<String, Double> roundTripsMs(List<MemberStatus> statuses)
+      throws InterruptedException {
+    Optional<MemberStatus> leader = statuses.stream().filter(MemberStatus::leader).findFirst();
+    if (leader.isEmpty()
+        || statuses.size() < 2
+        || !statuses.stream().allMatch(MemberStatus::answered)) {
+      return Map.of();
+    }
+    Map<String, Double> byName =
+        operator.roundTrips(leader.get().name()).map(RoundTrips::toLeaderMs).orElse(Map.of());
+    Map<String, Double> byId = new LinkedHashMap<>();
+    for (MemberStatus status : statuses) {
+      Optional.ofNullable(byName.get(status.name())).ifPresent(ms -> byId.put(status.id(), ms));
+    }
+    return byId;
   }
 
   private List<MetricsDump> scrapeTwice(

@@ -1,6 +1,7 @@
 package org.etcdbench.diagnose.preflight;
 
 import static org.etcdbench.core.util.Units.MS_PER_S;
+import static org.etcdbench.diagnose.rules.MemberSpeeds.MIN_SYNCS;
 
 import java.util.List;
 import java.util.Map;
@@ -28,9 +29,6 @@ import org.etcdbench.core.util.Words;
 record QuorumCheck(ClusterSnapshot cluster, Map<String, Lifetime> lifetimes) {
   private static final String WAL_FSYNC = "etcd_disk_wal_fsync_duration_seconds";
   private static final String BACKEND_COMMIT = "etcd_disk_backend_commit_duration_seconds";
-
-  /** A member's first syncs create its files, and take longer. */
-  private static final int MIN_SYNCS = 50;
 
   Check check(ControlPlane control) throws InterruptedException {
     Optional<MemberStatus> leader =

@@ -15,8 +15,10 @@ import org.etcdbench.diagnose.rules.Growth;
 import org.etcdbench.diagnose.rules.History;
 import org.etcdbench.diagnose.rules.Problem;
 import org.etcdbench.diagnose.rules.Quorum;
+import org.etcdbench.diagnose.rules.QuorumWait;
 import org.etcdbench.diagnose.rules.SeparateCluster;
 import org.etcdbench.diagnose.rules.Signal;
+import org.etcdbench.diagnose.rules.UnreadMembers;
 import org.etcdbench.report.export.JsonFields;
 import org.etcdbench.report.write.JsonText;
 
@@ -24,8 +26,8 @@ import org.etcdbench.report.write.JsonText;
 public final class DiagnosisJson {
   private DiagnosisJson() {}
 
-  public static String of(ClusterDiagnosis diagnosis) throws IOException {
-    DiagnosisView view = new DiagnosisView(diagnosis);
+  public static String of(DiagnosisView view) throws IOException {
+    ClusterDiagnosis diagnosis = view.diagnosis();
     ObjectNode root = JsonNodeFactory.instance.objectNode();
     root.put("status", view.status().name().toLowerCase(Locale.ROOT).replace('_', '-'));
     root.put("headline", view.headline());
@@ -54,6 +56,12 @@ public final class DiagnosisJson {
     JsonFields.array(root, "clusters", diagnosis.clusters(), DiagnosisJson::cluster);
     JsonFields.objectOrNull(
         root, "quorum", Optional.ofNullable(diagnosis.quorum()), DiagnosisJson::quorum);
+    root.put("quorumWaits", view.quorumWait().flatMap(QuorumWait::waits).orElse(null));
+    view.unread()
+        .map(UnreadMembers::names)
+        .orElse(List.of())
+        .forEach(root.putArray("unreadMembers")::add);
+    view.steps().stream().map(NextStep::command).forEach(root.putArray("commands")::add);
     JsonFields.objectOrNull(
         root, "history", Optional.ofNullable(diagnosis.history()), DiagnosisJson::history);
     SnapshotJson.put(root, diagnosis.snapshots());

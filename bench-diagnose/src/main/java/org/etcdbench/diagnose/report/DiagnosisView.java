@@ -17,11 +17,14 @@ import org.etcdbench.core.util.Words;
 import org.etcdbench.diagnose.fault.Severity;
 import org.etcdbench.diagnose.log.result.LogAnalysis;
 import org.etcdbench.diagnose.rules.ClusterDiagnosis;
+import org.etcdbench.diagnose.rules.Conclusions;
 import org.etcdbench.diagnose.rules.Evidence;
 import org.etcdbench.diagnose.rules.Problem;
+import org.etcdbench.diagnose.rules.QuorumWait;
 import org.etcdbench.diagnose.rules.Ranking;
 import org.etcdbench.diagnose.rules.SeparateCluster;
 import org.etcdbench.diagnose.rules.Snapshot;
+import org.etcdbench.diagnose.rules.UnreadMembers;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.doc.Block;
 import org.etcdbench.report.doc.Document;
@@ -43,13 +46,16 @@ public final class DiagnosisView {
   private final ClusterDiagnosis diagnosis;
   private final @Nullable LogAnalysis logs;
   private final List<Problem> problems;
+  private final DiagnosisCommands commands;
 
   /** Creates a view that hides the parts of keys that can name a person. */
-  public DiagnosisView(ClusterDiagnosis diagnosis) {
-    this(diagnosis, LogAnalysis::withHiddenKeys);
+  public DiagnosisView(ClusterDiagnosis diagnosis, DiagnosisCommands commands) {
+    this(diagnosis, commands, LogAnalysis::withHiddenKeys);
   }
 
-  private DiagnosisView(ClusterDiagnosis diagnosis, UnaryOperator<LogAnalysis> shown) {
+  private DiagnosisView(
+      ClusterDiagnosis diagnosis, DiagnosisCommands commands, UnaryOperator<LogAnalysis> shown) {
+    this.commands = commands;
     this.diagnosis = diagnosis;
     this.logs = Optional.ofNullable(diagnosis.logs()).map(shown).orElse(null);
     this.problems = Ranking.of(logs().map(LogProblems::of).orElse(List.of()), diagnosis);
@@ -62,6 +68,27 @@ public final class DiagnosisView {
   /** The problems, most serious first. */
   public List<Problem> problems() {
     return problems;
+  }
+
+  ClusterDiagnosis diagnosis() {
+    return diagnosis;
+  }
+
+  Optional<QuorumWait> quorumWait() {
+    return QuorumWait.of(diagnosis, problems);
+  }
+
+  Optional<UnreadMembers> unread() {
+    return Optional.ofNullable(diagnosis.unread());
+  }
+
+  /** Whether running members were queried, but not all of them. */
+  public boolean queriedOnlySome() {
+    return unread().isPresent() && commands.cluster().isPresent();
+  }
+
+  List<NextStep> steps() {
+    return commands.steps(unread(), quorumWait(), problems);
   }
 
   /** The overall answer. The names are part of the JSON format. */
@@ -85,12 +112,25 @@ public final class DiagnosisView {
   }
 
   public String headline() {
-    String answer = unexplained().orElseGet(this::conclusion);
+    String answer =
+        unread().map(this::ofSomeMembers).or(this::unexplained).orElseGet(this::conclusion);
     List<String> clusters = Lists.transform(diagnosis.clusters(), SeparateCluster::name);
     return clusters.size() < 2
         ? answer
         : "%s The evidence has %s separate clusters, those of %s."
             .formatted(answer, clusters.size(), Words.list(clusters));
+  }
+
+  /** Good news about some members says nothing about the cluster. */
+  private String ofSomeMembers(UnreadMembers unread) {
+    String count = unread.read() + " of " + unread.listed() + " members";
+    String limit =
+        queriedOnlySome()
+            ? "Only " + count + (unread.read() == 1 ? " was read" : " were read")
+            : "The evidence has the status of only " + count;
+    return status() == Status.INCOMPLETE
+        ? limit + unexplained().map(". "::concat).orElse(", so the others may have problems.")
+        : conclusion() + " " + limit + ".";
   }
 
   /** The error that leads the answer because no rule gives a warning. */
@@ -104,7 +144,9 @@ public final class DiagnosisView {
     if (!problems.isEmpty()) {
       Problem first = problems.get(0);
       return first.severity() == Severity.NOTE
-          ? "Nothing serious or lasting in this evidence, but see the notes."
+          ? "Nothing serious"
+              + (quorumWait().isPresent() ? "" : " or lasting")
+              + " in this evidence, but see the notes."
           : RowWords.sentence(first.titleWithClusters());
     }
     if (!diagnosis.snapshots().isEmpty() && warnings().isEmpty()) {
@@ -130,7 +172,8 @@ public final class DiagnosisView {
 
   /** The document for a terminal, whose user needs the names to act on them. */
   public Document withKeyNames() {
-    return new DiagnosisView(diagnosis, UnaryOperator.identity()).document(Snapshot.Name::full);
+    return new DiagnosisView(diagnosis, commands, UnaryOperator.identity())
+        .document(Snapshot.Name::full);
   }
 
   private Document document(Function<Snapshot.Name, String> names) {
@@ -143,7 +186,11 @@ public final class DiagnosisView {
             ? Tone.WARN
             : problems.isEmpty() ? Tone.NEUTRAL : tone(problems.get(0));
     List<String> sentences =
-        Stream.concat(Stream.of(headline()), SnapshotView.answer(diagnosis.snapshots()).stream())
+        Stream.of(
+                Stream.of(headline()),
+                quorumWait().filter(this::leads).map(QuorumWait::sentence).stream(),
+                SnapshotView.answer(diagnosis.snapshots()).stream())
+            .flatMap(Function.identity())
             .distinct()
             .toList();
     Block answer = Block.Answer.of(tone, status().name().replace('_', ' '), sentences, "");
@@ -156,8 +203,20 @@ public final class DiagnosisView {
                 plus(
                     body(MAX_DETAILED - variant),
                     files.map(view -> view.summary(MAX_PREFIXES - variant))));
-    return Document.of("", List.of(answer, body))
-        .plus(() -> plus(sections(), files.map(SnapshotView::sections)));
+    List<Block> summary = new ArrayList<>(List.of(answer));
+    summary.addAll(speeds().charts());
+    summary.add(body);
+    steps().forEach(step -> summary.add(new Block.Verbatim(step.label(), step.command())));
+    return Document.of("", summary).plus(() -> plus(sections(), files.map(SnapshotView::sections)));
+  }
+
+  private SpeedsSection speeds() {
+    return new SpeedsSection(diagnosis.speeds(), quorumWait());
+  }
+
+  /** Whether the headline names the slow members' problem. */
+  private boolean leads(QuorumWait wait) {
+    return wait.problem().equals(problems.get(0)) && wait.problem().severity() != Severity.NOTE;
   }
 
   private static <T> List<T> plus(List<T> first, Optional<List<T>> more) {
@@ -175,6 +234,8 @@ public final class DiagnosisView {
   /** Every problem is at least named, however short the variant is. */
   private List<Block> body(int detailed) {
     boolean full = detailed == Integer.MAX_VALUE;
+    // the shortest variant makes room for the commands
+    int most = detailed == 1 && !steps().isEmpty() ? MAX_FACTS - 1 : MAX_FACTS;
     List<Block.Note> notes = new ArrayList<>();
     if (unexplained().isPresent()) {
       notes.add(note(Tone.NEUTRAL, "Advice", LogProblems.UNEXPLAINED_ADVICE));
@@ -183,7 +244,7 @@ public final class DiagnosisView {
       Problem problem = problems.get(i);
       boolean headline = i == 0 && problem.severity() != Severity.NOTE;
       boolean advised = full || (i < detailed && problem.severity() != Severity.NOTE);
-      String evidence = evidence(problem, full ? Integer.MAX_VALUE : i < detailed ? MAX_FACTS : 1);
+      String evidence = evidence(problem, full ? Integer.MAX_VALUE : i < detailed ? most : 1);
       String word =
           headline
               ? "Evidence"
@@ -195,6 +256,9 @@ public final class DiagnosisView {
               headline
                   ? evidence
                   : RowWords.sentence(problem.titleWithClusters()) + " " + evidence));
+      quorumWait()
+          .filter(wait -> wait.problem().equals(problem) && !leads(wait))
+          .ifPresent(wait -> notes.add(note(Tone.NEUTRAL, "Quorum", wait.sentence())));
       if (advised) {
         notes.add(note(Tone.NEUTRAL, "Advice", problem.advice()));
       }
@@ -206,8 +270,7 @@ public final class DiagnosisView {
               Tone.GOOD,
               "Checked",
               String.join(
-                  " ",
-                  shortened(diagnosis.facts(), full ? Integer.MAX_VALUE : MAX_FACTS + detailed))));
+                  " ", shortened(diagnosis.facts(), full ? Integer.MAX_VALUE : most + detailed))));
     }
     notes.addAll(gaps());
     String coverage =
@@ -224,12 +287,13 @@ public final class DiagnosisView {
     return List.of(new Block.Notes(notes));
   }
 
-  /** The first sentences. If they leave out an affected member, all members are named first. */
+  /** The first sentences. If the first few leave out an affected member, all are named first. */
   private static String evidence(Problem problem, int most) {
     List<String> shown = shortened(problem.sentences(), most);
+    List<String> first = shortened(problem.sentences(), Math.min(most, MAX_FACTS));
     boolean namesAll =
         problem.evidence().stream()
-            .filter(one -> shown.contains(one.sentence()))
+            .filter(one -> first.contains(one.sentence()))
             .map(Evidence::member)
             .collect(Collectors.toSet())
             .containsAll(problem.members());
@@ -259,8 +323,11 @@ public final class DiagnosisView {
   /** Gaps that the same step closes share a note. */
   private List<Block.Note> gaps() {
     Map<String, List<String>> byStep = new LinkedHashMap<>();
-    diagnosis
-        .gaps()
+    // the suggested command names these members
+    Optional<Conclusions.Gap> suggested =
+        unread().filter(any -> commands.ofAllMembers().isPresent()).map(UnreadMembers::gap);
+    diagnosis.gaps().stream()
+        .filter(gap -> !suggested.equals(Optional.of(gap)))
         .forEach(
             gap -> byStep.computeIfAbsent(gap.how(), how -> new ArrayList<>()).add(gap.what()));
     return byStep.entrySet().stream()
@@ -288,6 +355,7 @@ public final class DiagnosisView {
 
   private List<Section> sections() {
     List<Section> sections = new ArrayList<>();
+    speeds().section().ifPresent(sections::add);
     Optional.ofNullable(diagnosis.history()).flatMap(HistorySection::of).ifPresent(sections::add);
     logs().map(LogView::details).ifPresent(sections::addAll);
     return sections;

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param skipped the files without evidence
  * @param clusters empty if all evidence was judged as one cluster
  * @param quorum that of the weakest cluster; null if the evidence does not show the voters
+ * @param unread null unless a member list has members that were not asked for their status
  * @param quotaBytes the lowest quota that a status or the metrics state for the members of the
  *     logs; null if they state none
  * @param logs null without logs
@@ -31,6 +32,8 @@ public record ClusterDiagnosis(
     List<Conclusions.Gap> gaps,
     List<SeparateCluster> clusters,
     @Nullable Quorum quorum,
+    @Nullable UnreadMembers unread,
+    MemberSpeeds speeds,
     @Nullable Long quotaBytes,
     @Nullable LogAnalysis logs,
     List<LogAnalysis.Warning> warnings,

@@ -33,6 +33,8 @@ public final class Conclusions {
   private @Nullable Evidence consequence;
   private @Nullable Quorum quorum;
   private @Nullable Long quotaBytes;
+  private @Nullable UnreadMembers unread;
+  private boolean sizesStated;
 
   /**
    * Missing evidence.
@@ -57,6 +59,11 @@ public final class Conclusions {
 
   public void add(Problem problem) {
     problems.add(problem);
+  }
+
+  /** Adds a problem whose title and evidence precede those of others of its fault and severity. */
+  void addLeading(Problem problem) {
+    problems.add(0, problem);
   }
 
   /**
@@ -122,8 +129,31 @@ public final class Conclusions {
     facts.add(sentence);
   }
 
+  /** Like {@link #fact}. The status and the metrics both have the sizes, and the first counts. */
+  void sizes(String sentence) {
+    if (!sizesStated) {
+      fact(sentence);
+    }
+    sizesStated = true;
+  }
+
   public void missing(String what, String how) {
     gaps.add(new Gap(what, how));
+  }
+
+  /** Withdraws a gap that other evidence has closed. */
+  void supplied(String what) {
+    gaps.removeIf(gap -> gap.what().equals(what));
+  }
+
+  public void unread(UnreadMembers members) {
+    unread = members;
+    gaps.add(members.gap());
+  }
+
+  /** Empty if every listed member was asked, or the evidence has separate clusters. */
+  public Optional<UnreadMembers> unread() {
+    return Optional.ofNullable(unread);
   }
 
   /** The problems, most serious first. */

@@ -303,7 +303,7 @@ public final class HistoryRules {
       }
       return;
     }
-    long window = Math.max(1, MetricRules.LEADER_CHANGE_WINDOW.dividedBy(history.step()));
+    long window = Math.max(1, LeaderChanges.WINDOW.dividedBy(history.step()));
     ToIntFunction<Event> within =
         first ->
             changes.stream()
@@ -318,7 +318,7 @@ public final class HistoryRules {
             ? "The leader changed once, at about " + time + " UTC."
             : "The leader changed %s times; the most in 15 min were %s, from %s UTC."
                 .formatted(total, within.applyAsInt(worst), time);
-    boolean frequent = within.applyAsInt(worst) >= MetricRules.MANY_LEADER_CHANGES;
+    boolean frequent = within.applyAsInt(worst) >= LeaderChanges.MANY;
     found.add(
         Problem.of(
                 Fault.ELECTIONS,

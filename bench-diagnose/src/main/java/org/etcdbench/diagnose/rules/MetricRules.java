@@ -1,19 +1,14 @@
 package org.etcdbench.diagnose.rules;
 
-import com.google.common.collect.LinkedHashMultimap;
-import com.google.common.collect.Multimap;
 import com.google.common.math.Quantiles;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.core.verdict.cause.LatencyMetric;
@@ -50,10 +45,7 @@ public final class MetricRules {
   private static final int MIN_SLOW_APPLIES = 5;
   static final double MAX_FAILED_PROPOSALS_PER_SEC = 5;
   static final double MAX_FILES_SHARE = 0.8;
-  static final int MANY_LEADER_CHANGES = 4;
-  static final Duration LEADER_CHANGE_WINDOW = Duration.ofMinutes(15);
 
-  private static final String LEADER_CHANGES = "etcd_server_leader_changes_seen_total";
   private static final String HOW =
       "Save the whole page of each member: curl https://MEMBER:2379/metrics";
 
@@ -61,7 +53,7 @@ public final class MetricRules {
   private final String member;
 
   /** The p99s of all members so far. */
-  private final Multimap<LatencyMetric, LatencyMetric.Range> p99s;
+  private final LatencyRules p99s;
 
   /** The write rates of all members so far. */
   private final List<Double> putsPerSec;
@@ -70,10 +62,7 @@ public final class MetricRules {
   private record Period(MetricsDump counts, String words, Optional<Duration> length) {}
 
   private MetricRules(
-      String member,
-      Conclusions found,
-      Multimap<LatencyMetric, LatencyMetric.Range> p99s,
-      List<Double> putsPerSec) {
+      String member, Conclusions found, LatencyRules p99s, List<Double> putsPerSec) {
     this.p99s = p99s;
     this.putsPerSec = putsPerSec;
     this.member = member;
@@ -92,18 +81,13 @@ public final class MetricRules {
       Predicate<MetricsDump> outdated,
       Conclusions found) {
     Map<String, Long> sizes = new LinkedHashMap<>();
-    Multimap<LatencyMetric, LatencyMetric.Range> p99s = LinkedHashMultimap.create();
+    LatencyRules p99s = new LatencyRules();
+    LeaderChanges elections = new LeaderChanges();
     List<Double> putsPerSec = new ArrayList<>();
-    for (List<MetricsDump> same :
-        dumps.stream()
-            .collect(
-                Collectors.groupingBy(
-                    MetricsDump::identity, LinkedHashMap::new, Collectors.toList()))
-            .values()) {
-      List<MetricsDump> ordered = same.stream().sorted(MetricsDump.byAge()).toList();
+    for (List<MetricsDump> ordered : MetricsDump.byMember(dumps)) {
       MetricsDump last = ordered.get(ordered.size() - 1);
       MetricRules rules = new MetricRules(last.source(), found, p99s, putsPerSec);
-      rules.check(ordered, interval);
+      rules.check(ordered, interval, elections);
       if (outdated.test(last)) {
         Conclusions then = new Conclusions();
         new MetricRules(last.source(), then, p99s, putsPerSec).gauges(last);
@@ -122,13 +106,8 @@ public final class MetricRules {
         }
       }
     }
-    for (LatencyMetric metric : p99s.keySet()) {
-      LatencyMetric.Range worst =
-          Collections.max(p99s.get(metric), Comparator.comparingDouble(LatencyMetric.Range::toMs));
-      if (worst.toMs() <= metric.limitMs()) {
-        found.fact("The p99 of " + metric.noun() + " was " + worst.atWorst() + ".");
-      }
-    }
+    p99s.report(found);
+    elections.report(found);
     if (!putsPerSec.isEmpty()) {
       // a member that catches up applies more than clients write
       found.fact(
@@ -139,10 +118,11 @@ public final class MetricRules {
     new SpaceRules(Source.METRICS, found).compare(sizes);
   }
 
-  private void check(List<MetricsDump> ordered, Optional<Duration> interval) {
+  private void check(
+      List<MetricsDump> ordered, Optional<Duration> interval, LeaderChanges elections) {
     MetricsDump last = ordered.get(ordered.size() - 1);
     List<Period> periods =
-        new ArrayList<>(List.of(new Period(last, "since its start", last.uptime())));
+        new ArrayList<>(List.of(new Period(last, MetricsDump.SINCE_START, last.uptime())));
     if (ordered.size() == 1) {
       found.missing(
           "current rates, because one dump gives totals since the start",
@@ -165,7 +145,7 @@ public final class MetricRules {
     }
     Stream.of(LatencyMetric.values()).forEach(metric -> latency(metric, periods, last));
     // a learner refuses most requests by design
-    if (last.sum("etcd_server_is_learner").orElse(0) == 0) {
+    if (!last.isLearner()) {
       periods.forEach(period -> failedRequests(period, !period.counts().equals(last)));
     }
     Stalls.check(member, ordered, interval).forEach(found::add);
@@ -174,7 +154,7 @@ public final class MetricRules {
     periods.forEach(this::slowLogins);
     fewLogins(last);
     new WatcherRules(member, found).check(ordered);
-    leaderChanges(periods);
+    periods.forEach(one -> elections.add(member, one.counts(), one.words(), one.length()));
   }
 
   private void writeRate(List<Period> periods, Optional<Duration> interval) {
@@ -194,10 +174,7 @@ public final class MetricRules {
     boolean judged = false;
     for (Period period : periods) {
       Optional<LatencyMetric.Range> p99 = period.counts().p99(metric);
-      p99.flatMap(
-              range -> LatencyRules.judge(metric, Source.METRICS, member, range, period.words()))
-          .ifPresent(found::add);
-      p99.ifPresent(range -> p99s.put(metric, range));
+      p99.ifPresent(range -> p99s.add(metric, member, range, period.words()));
       judged |= p99.isPresent();
     }
     boolean reported = last.sum(metric.metric() + "_count").isPresent();
@@ -316,34 +293,6 @@ public final class MetricRules {
                       "On %s, %s failed %s."
                           .formatted(member, Units.count(proposals, "proposal"), period.words())))
               .as(many ? Severity.WARNING : Severity.NOTE));
-    }
-  }
-
-  private void leaderChanges(List<Period> periods) {
-    for (Period period : periods) {
-      long changes = (long) period.counts().sum(LEADER_CHANGES).orElse(0);
-      boolean total = period.equals(periods.get(periods.size() - 1));
-      // the first leader after the start counts as a change
-      if (changes > (total ? 1 : 0)) {
-        long windows =
-            period
-                .length()
-                .map(time -> Math.max(1, time.dividedBy(LEADER_CHANGE_WINDOW)))
-                .orElse(0L);
-        boolean frequent =
-            (windows > 0 || !total) && changes >= MANY_LEADER_CHANGES * Math.max(1, windows);
-        found.add(
-            Problem.of(
-                    Fault.ELECTIONS,
-                    Source.METRICS.on(
-                        member,
-                        Signal.LEADER_CHANGES,
-                        (double) changes,
-                        "%s saw %s %s."
-                            .formatted(
-                                member, Units.count(changes, "leader change"), period.words())))
-                .as(frequent ? Severity.WARNING : Severity.NOTE));
-      }
     }
   }
 

@@ -4,6 +4,8 @@ import com.google.common.primitives.Doubles;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -11,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.core.verdict.cause.LatencyMetric;
@@ -25,6 +28,9 @@ import org.etcdbench.diagnose.fault.QuotaUse;
  */
 public record MetricsDump(String source, Map<Series, Double> values)
     implements WatcherDelays.Counts {
+  /** Names the period of a single dump, to complete a sentence about its member. */
+  static final String SINCE_START = "since its start";
+
   private static final String STARTED = "process_start_time_seconds";
   private static final String HAS_LEADER = "etcd_server_has_leader";
 
@@ -71,6 +77,14 @@ public record MetricsDump(String source, Map<Series, Double> values)
     return sum(HAS_LEADER).orElse(0) > 0;
   }
 
+  boolean isLeader() {
+    return sum("etcd_server_is_leader").orElse(0) > 0;
+  }
+
+  boolean isLearner() {
+    return sum("etcd_server_is_learner").orElse(0) > 0;
+  }
+
   /** Whether the member states that it has no leader. */
   public boolean lacksLeader() {
     return sum(HAS_LEADER).orElse(1) == 0;
@@ -102,8 +116,19 @@ public record MetricsDump(String source, Map<Series, Double> values)
         .orElse(source);
   }
 
+  /** The dumps of each member, the oldest first. */
+  static List<List<MetricsDump>> byMember(List<MetricsDump> dumps) {
+    return dumps.stream()
+        .collect(
+            Collectors.groupingBy(MetricsDump::identity, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .map(same -> same.stream().sorted(byAge()).toList())
+        .toList();
+  }
+
   /** Orders the dumps of one member: by its start, and then by counters that only grow. */
-  static Comparator<MetricsDump> byAge() {
+  private static Comparator<MetricsDump> byAge() {
     return Comparator.comparingDouble((MetricsDump dump) -> dump.sum(STARTED).orElse(0))
         .thenComparingDouble(dump -> dump.sum("process_cpu_seconds_total").orElse(0))
         .thenComparingDouble(
@@ -122,9 +147,23 @@ public record MetricsDump(String source, Map<Series, Double> values)
     return Optional.of(new MetricsDump(source, increases));
   }
 
+  /** Adapts the name of a period to a sentence about this many members. */
+  static String periodOf(int members, String period) {
+    return members > 1 && period.equals(SINCE_START) ? "since their start" : period;
+  }
+
   /** Names the period between two dumps, to complete a sentence. */
   static String between(Optional<Duration> interval) {
     return interval.map(time -> "within " + time.toSeconds() + " s").orElse("between the dumps");
+  }
+
+  /** The mean of a histogram; empty without observations. */
+  OptionalDouble meanMs(LatencyMetric metric) {
+    double count = observations(metric.metric());
+    return sum(metric.metric() + "_sum").stream()
+        .filter(any -> count > 0)
+        .map(sec -> Units.MS_PER_S * sec / count)
+        .findFirst();
   }
 
   /** The p99 of the slowest series of a histogram; empty if none has enough observations. */

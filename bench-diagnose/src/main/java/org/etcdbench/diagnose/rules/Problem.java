@@ -57,7 +57,23 @@ public record Problem(
 
   /** The evidence for people. One sentence may cover several members. */
   public List<String> sentences() {
-    return evidence.stream().map(Evidence::sentence).distinct().toList();
+    return evidence.stream()
+        .filter(one -> !repeatsStatus(one))
+        .map(Evidence::sentence)
+        .distinct()
+        .toList();
+  }
+
+  /** Metrics repeat some figures of a member's status, such as the size of its database. */
+  private boolean repeatsStatus(Evidence one) {
+    return one.source() == Source.METRICS
+        && one.member() != null
+        && evidence.stream()
+            .anyMatch(
+                other ->
+                    other.source() == Source.STATUS
+                        && other.signal() == one.signal()
+                        && Objects.equals(other.member(), one.member()));
   }
 
   public Problem as(Severity other) {

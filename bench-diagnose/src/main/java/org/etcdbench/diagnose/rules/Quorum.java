@@ -16,8 +16,13 @@ public record Quorum(int voters, int up, int down, boolean complete) {
       Comparator.comparingInt((Quorum one) -> one.up() - one.majority())
           .thenComparing(Quorum::complete);
 
-  private int majority() {
+  int majority() {
     return voters / 2 + 1;
+  }
+
+  /** Whether a write needs one of this many running voters. */
+  boolean areTooFewWithout(int count) {
+    return voters - down - count < majority();
   }
 
   /** Whether every voter is up. */

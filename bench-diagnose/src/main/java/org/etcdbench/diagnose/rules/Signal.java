@@ -42,6 +42,9 @@ public enum Signal {
   ERRORS,
   HEALTH_CHECK_MS,
   LOGIN_P99_MS,
+  WAL_SYNC_MEAN_MS,
+  /** Between a follower and the leader, as timed by reads. */
+  ROUND_TRIP_MS,
   ALARMS,
   HASHES,
   REVISIONS,

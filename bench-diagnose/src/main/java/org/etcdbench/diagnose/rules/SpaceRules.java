@@ -90,7 +90,7 @@ public final class SpaceRules {
                           Units.decimalBytes(small),
                           least.getKey()))));
     } else if (!Units.decimalBytes(small).equals(Units.decimalBytes(most.getValue()))) {
-      found.fact(
+      found.sizes(
           "The databases have %s to %s. Such differences are normal fragmentation, because each member reuses its own free pages."
               .formatted(Units.decimalBytes(small), Units.decimalBytes(most.getValue())));
     }

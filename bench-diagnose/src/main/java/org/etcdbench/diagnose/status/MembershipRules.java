@@ -7,13 +7,12 @@ import org.etcdbench.diagnose.rules.Conclusions;
 import org.etcdbench.diagnose.rules.Problem;
 import org.etcdbench.diagnose.rules.Signal;
 import org.etcdbench.diagnose.rules.Source;
+import org.etcdbench.diagnose.rules.UnreadMembers;
 
 /** Judges the member list and the members' versions, and says which members were not asked. */
 record MembershipRules(List<MemberCondition> members, Membership membership, Conclusions found) {
   void check() {
-    members.stream()
-        .filter(member -> membership.entry(member.member()).isPresent())
-        .forEach(this::checkListed);
+    checkListed();
     long voters = voters();
     if (membership.hasList()
         && voters > 0
@@ -46,19 +45,29 @@ record MembershipRules(List<MemberCondition> members, Membership membership, Con
                 voters + " voters tolerate no more failures than " + (voters - 1) + ".")));
   }
 
-  private void checkListed(MemberCondition member) {
+  private void checkListed() {
+    List<MemberCondition> listed =
+        members.stream().filter(member -> membership.entry(member.member()).isPresent()).toList();
+    List<String> unread =
+        listed.stream()
+            .filter(this::isUnread)
+            .map(member -> member.member().listedName().orElse(member.name()))
+            .sorted()
+            .toList();
+    if (!unread.isEmpty() && hasStatus()) {
+      found.unread(new UnreadMembers(unread, listed.size()));
+    }
+  }
+
+  private boolean isUnread(MemberCondition member) {
     boolean answered = member.answers().findAny().isPresent();
     if (membership.isUnstarted(member.member()) && !answered) {
       // AdditionRules reports it
-      return;
+      return false;
     }
-    String name = member.member().listedName().orElse(member.name());
     boolean asked = !member.failures().isEmpty() || !member.refusals().isEmpty();
     boolean obtainable = !asked && !isLive(member) && !membership.isStale(member.member());
-    if (member.statuses().isEmpty() && obtainable && hasStatus()) {
-      found.missing(
-          "the status of " + name, "Add --cluster to etcdctl, or --cluster-members to diagnose.");
-    }
+    return member.statuses().isEmpty() && obtainable;
   }
 
   /** The reason why a running member gave no status is reported where it is asked. */
