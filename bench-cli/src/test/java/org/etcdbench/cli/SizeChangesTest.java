@@ -144,6 +144,17 @@ class SizeChangesTest {
     assertThat(suggestedRuns(table("3,put,leader,100,100,256,1000"))).isEmpty();
   }
 
+  @Test
+  void importSuggestsPredictOnlyForALossThatTheSizeCannotExplain() throws IOException {
+    Path results = directory.resolve("results");
+    String three = "3,put,leader,100,100,256,1000";
+
+    assertThat(imports(HAND_MADE, results).out())
+        .contains(" predict --endpoints URL --stop-if 'p99>500ms'");
+    assertThat(imports(table(three, "7,put,leader,100,100,256,800"), results).out())
+        .doesNotContain(" predict ");
+  }
+
   private List<String> suggestedRuns(Path table) {
     return imports(table, directory.resolve("results"))
         .out()

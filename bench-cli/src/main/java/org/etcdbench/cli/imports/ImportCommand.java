@@ -249,6 +249,12 @@ public final class ImportCommand implements Callable<Integer> {
         printVariantsCommand(store.directory());
       }
       PrintWriter out = spec.commandLine().getOut();
+      ClusterAdvice.of(result, surroundings.screen().program())
+          .ifPresent(
+              advice -> {
+                out.println();
+                output.print(advice);
+              });
       SizeAdvice.lines(result, summary, store.directory(), surroundings.screen().program())
           .forEach(out::println);
       out.flush();
