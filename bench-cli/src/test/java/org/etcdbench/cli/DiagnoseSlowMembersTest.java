@@ -87,6 +87,17 @@ class DiagnoseSlowMembersTest {
   }
 
   @Test
+  void rareStallsOfTheLeaderDoNotCountBesideDisksThatAreSlowOnAverage() throws IOException {
+    List<String> files = dumps("1 1 1 29 29");
+    Files.writeString(Path.of(files.get(0)), page(1, 5, 20).replace("_sum 20.0", "_sum 1.5"));
+
+    JsonNode json = json(files);
+
+    assertThat(json.at("/problems/0/members")).hasSize(3);
+    assertThat(json.path("quorumWaits").asText()).isEqualTo("false");
+  }
+
+  @Test
   void theWaitIsUnknownWithoutTheMetricsOfTheOtherVoters() throws IOException {
     List<String> all = dumps(SEVEN);
 

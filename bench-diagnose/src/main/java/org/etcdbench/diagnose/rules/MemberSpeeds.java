@@ -123,6 +123,14 @@ public record MemberSpeeds(List<Member> members, boolean all, boolean recent) {
         && members.stream().allMatch(one -> one.leader() || one.roundTripMs().isPresent());
   }
 
+  /** The members whose mean sync exceeds the limit for the p99. */
+  Set<String> aboveLimit() {
+    return members.stream()
+        .filter(one -> one.syncMs() > LatencyMetric.WAL_SYNC.limitMs())
+        .map(Member::name)
+        .collect(Collectors.toSet());
+  }
+
   Set<String> names() {
     return members.stream().map(Member::name).collect(Collectors.toSet());
   }

@@ -2,6 +2,7 @@ package org.etcdbench.diagnose.rules;
 
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.function.DoublePredicate;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
+import org.etcdbench.core.util.Words;
 import org.etcdbench.core.verdict.cause.LatencyMetric;
 import org.etcdbench.diagnose.fault.Fault;
 import org.etcdbench.diagnose.fault.Severity;
@@ -48,17 +50,14 @@ public record QuorumWait(
       return Optional.empty();
     }
     List<Evidence> evidence = found.stream().flatMap(one -> one.evidence().stream()).toList();
-    Set<String> disks =
+    Set<String> warned =
         found.stream()
             .filter(one -> one.fault() == Fault.SLOW_DISK)
             .flatMap(one -> one.members().stream())
             .collect(Collectors.toSet());
+    Set<String> disks = withoutRareStalls(warned, diagnosis.speeds(), evidence);
     // etcd's own round trips are as long on a near member as on its far peer
-    Set<String> far =
-        evidence.stream()
-            .filter(one -> one.signal() == Signal.ROUND_TRIP_MS)
-            .map(one -> String.valueOf(one.member()))
-            .collect(Collectors.toSet());
+    Set<String> far = members(evidence, Signal.ROUND_TRIP_MS);
     Set<String> named = Sets.union(disks, far);
     State state = state(diagnosis, named);
     boolean namesAll =
@@ -72,7 +71,8 @@ public record QuorumWait(
                 .or(() -> ofHistory(diagnosis))
                 .filter(any -> diagnosis.clusters().size() < 2),
             namesAll,
-            far.isEmpty() ? "fast" : disks.isEmpty() ? "close together" : "fast and close");
+            far.isEmpty() ? "fast" : disks.isEmpty() ? "nearby" : "fast and nearby",
+            found.size() == 1 && state.slow().equals(Set.copyOf(found.get(0).members())));
     return Optional.of(
         new QuorumWait(
             found.get(0),
@@ -81,6 +81,25 @@ public record QuorumWait(
             answer.waits(),
             answer.sentence(),
             slowestMs(diagnosis.speeds(), evidence)));
+  }
+
+  private static Set<String> members(List<Evidence> evidence, Signal signal) {
+    return evidence.stream()
+        .filter(one -> one.signal() == signal)
+        .map(one -> String.valueOf(one.member()))
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * A few stalls raise a p99, but if other disks are slow on average, most writes wait for those.
+   */
+  private static Set<String> withoutRareStalls(
+      Set<String> warned, MemberSpeeds speeds, List<Evidence> evidence) {
+    Set<String> onAverage =
+        Sets.union(members(evidence, Signal.WAL_SYNC_MEAN_MS), speeds.aboveLimit());
+    return Collections.disjoint(warned, onAverage)
+        ? warned
+        : Set.copyOf(Sets.difference(warned, Sets.difference(speeds.names(), onAverage)));
   }
 
   /** Other notes are about brief stalls, or about a p99 that may be within its limit. */
@@ -132,11 +151,15 @@ public record QuorumWait(
    * Counts the voters that are not slow.
    *
    * @param namesAll whether the state has every member that any evidence shows as slow
+   * @param introduced whether the problem has just named exactly the slow members
    */
   private static Answer answer(
-      State state, Optional<Quorum> voters, boolean namesAll, String quality) {
+      State state, Optional<Quorum> voters, boolean namesAll, String quality, boolean introduced) {
     int slow = state.slow().size();
-    String them = slow == 1 ? "this member" : "these members";
+    String them =
+        introduced || slow == 0
+            ? (slow == 1 ? "this member" : "these members")
+            : Words.list(state.slow().stream().sorted().toList());
     Optional<Quorum> tooFew =
         voters.filter(all -> slow > 0 && all.voters() > 1 && all.areTooFewWithout(slow));
     if (tooFew.isPresent()) {
@@ -160,8 +183,13 @@ public record QuorumWait(
         && voters.filter(all -> fast >= all.majority()).isPresent()) {
       return new Answer(
           Optional.of(false),
-          "The quorum does not wait for %s: %s, and %s %s. Clients of %s do wait."
-              .formatted(them, needs(voters.get()), count("", fast), quality, them));
+          "The quorum does not wait for %s: %s, and %s %s. %s own clients do wait."
+              .formatted(
+                  them,
+                  needs(voters.get()),
+                  count("", fast),
+                  quality,
+                  slow == 1 ? "Its" : "Their"));
     }
     return new Answer(
         Optional.empty(),

@@ -56,11 +56,10 @@ public record SpeedRules(MemberSpeeds speeds, Conclusions found) {
         found.problems().stream()
             .filter(one -> one.fault() == Fault.SLOW_DISK && one.severity() != Severity.NOTE)
             .flatMap(one -> one.members().stream())
-            .filter(speeds.names()::contains)
             .collect(Collectors.toSet());
     boolean serious =
         members.stream().anyMatch(one -> warned.contains(one.name()) || one.syncMs() > LIMIT_MS);
-    Set<String> affected = new TreeSet<>(Sets.union(slow, warned));
+    Set<String> affected = new TreeSet<>(Sets.union(slow, speeds.aboveLimit()));
     String sentence = new QuorumText(quorum, new SlowMembers(slow, Set.of()), 0).evidence();
     found.addLeading(
         problem(Fault.SLOW_DISK, members, Signal.WAL_SYNC_MEAN_MS, Member::syncMs, sentence)
