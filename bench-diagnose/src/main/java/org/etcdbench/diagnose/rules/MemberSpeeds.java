@@ -1,6 +1,5 @@
 package org.etcdbench.diagnose.rules;
 
-import com.google.common.collect.Iterables;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -45,20 +44,20 @@ public record MemberSpeeds(List<Member> members, boolean all, boolean recent) {
    */
   public static MemberSpeeds of(List<MetricsDump> dumps, Map<String, Double> roundTripsMs) {
     List<List<MetricsDump>> byMember = MetricsDump.byMember(dumps);
-    List<MetricsDump> latest = byMember.stream().map(Iterables::getLast).toList();
+    List<MetricsDump> latest = byMember.stream().map(MemberSpeeds::latest).toList();
     List<MetricsDump> leaders = latest.stream().filter(MetricsDump::isLeader).toList();
     Optional<MetricsDump> leader = leaders.stream().findFirst().filter(any -> leaders.size() == 1);
     List<List<MetricsDump>> voters =
         byMember.stream()
-            .filter(own -> isVoter(Iterables.getLast(own), leader))
-            .filter(own -> hasSyncs(Iterables.getLast(own), MIN_SYNCS))
+            .filter(own -> isVoter(latest(own), leader))
+            .filter(own -> hasSyncs(latest(own), MIN_SYNCS))
             .toList();
     boolean recent = voters.stream().allMatch(own -> increase(own).isPresent());
     List<Member> members =
         voters.stream()
             .map(
                 own -> {
-                  MetricsDump last = Iterables.getLast(own);
+                  MetricsDump last = latest(own);
                   MetricsDump counts = recent ? increase(own).orElseThrow() : last;
                   return new Member(
                       last.source(),
@@ -80,6 +79,10 @@ public record MemberSpeeds(List<Member> members, boolean all, boolean recent) {
     return new MemberSpeeds(members, all, recent);
   }
 
+  private static MetricsDump latest(List<MetricsDump> own) {
+    return own.get(own.size() - 1);
+  }
+
   /** A dump may be from a member that has left since, or from another cluster. */
   private static boolean isVoter(MetricsDump dump, Optional<MetricsDump> leader) {
     return !dump.isLearner()
@@ -96,7 +99,7 @@ public record MemberSpeeds(List<Member> members, boolean all, boolean recent) {
 
   /** Empty unless it has enough syncs for a p99. */
   private static Optional<MetricsDump> increase(List<MetricsDump> own) {
-    return Iterables.getLast(own)
+    return latest(own)
         .since(own.get(0))
         .filter(counts -> hasSyncs(counts, LatencyMetric.MIN_SAMPLES));
   }
