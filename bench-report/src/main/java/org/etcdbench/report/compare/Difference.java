@@ -107,13 +107,18 @@ public record Difference(
     Interval inverted =
         new Interval(
             Math.min(ratio.ratio(), 1 / range.high()), Math.max(ratio.ratio(), 1 / range.low()));
-    return new Difference(
-        metric, base, other, withTest(ratio, inverted, decided.p()), "", inverse.adjustedP());
-  }
-
-  private static RatioEstimate withTest(RatioEstimate of, Interval interval, double p) {
-    return new RatioEstimate(
-        of.design(), of.baseSize(), of.size(), of.ratio(), interval, p, of.superiority());
+    LogEstimate logs = decided.logs();
+    RatioEstimate tested =
+        new RatioEstimate(
+            ratio.design(),
+            ratio.baseSize(),
+            ratio.size(),
+            ratio.ratio(),
+            inverted,
+            decided.p(),
+            ratio.superiority(),
+            logs == null ? null : logs.reciprocal());
+    return new Difference(metric, base, other, tested, "", inverse.adjustedP());
   }
 
   /** Like {@link #of}, with the Hodges-Lehmann ratio and rank test that {@code gate} uses. */
@@ -179,8 +184,28 @@ public record Difference(
   }
 
   /**
-   * Whether the interval excludes 1 although the difference is not significant. The interval is for
-   * this ratio alone, while significance accounts for all ratios of the comparison.
+   * The interval that reports show, which contains 1 unless the difference is significant. It is
+   * wider than the estimate's own if that lacks the reason for the verdict: the adjustment for the
+   * other ratios, or the histograms' resolution. Empty if there are too few runs.
+   */
+  public Optional<Interval> interval() {
+    if (ratio == null || !unconfirmed()) {
+      return estimate().flatMap(RatioEstimate::interval95);
+    }
+    double value = ratio.ratio();
+    LogEstimate logs = ratio.logs();
+    Interval tested =
+        logs == null ? ratio.interval95().orElseThrow() : logs.interval(value, adjustedP);
+    return Optional.of(
+        tested.contains(1)
+            ? tested
+            : new Interval(
+                Math.min(tested.low(), value - RESOLUTION),
+                Math.max(tested.high(), value + RESOLUTION)));
+  }
+
+  /**
+   * Whether the ratio's own 95% interval excludes 1, although the difference is not significant.
    */
   public boolean unconfirmed() {
     return shown() == Shown.NOTHING

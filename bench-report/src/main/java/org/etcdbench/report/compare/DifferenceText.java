@@ -8,9 +8,10 @@ import org.etcdbench.report.util.RatioText;
 final class DifferenceText {
   private DifferenceText() {}
 
-  /** The estimate, with its interval if there is one. */
-  static RatioText of(RatioEstimate estimate) {
-    Interval interval = estimate.interval();
+  /** The ratio, which must have an estimate, with its interval if there is one. */
+  static RatioText of(Difference difference) {
+    RatioEstimate estimate = difference.estimate().orElseThrow();
+    Interval interval = difference.interval().orElse(null);
     return interval == null
         ? new RatioText(estimate.ratio())
         : new RatioText(estimate.ratio(), interval.low(), interval.high());

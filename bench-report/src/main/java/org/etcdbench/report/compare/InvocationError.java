@@ -106,7 +106,8 @@ public final class InvocationError {
                     of.ratio(),
                     all.interval95(of.ratio()),
                     all.pBeyond(1),
-                    of.superiority()))
+                    of.superiority(),
+                    all))
         .orElse(of);
   }
 

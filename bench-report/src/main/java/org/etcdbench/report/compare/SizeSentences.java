@@ -13,7 +13,6 @@ import org.etcdbench.core.util.Units;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.RatioEstimate;
-import org.etcdbench.report.util.ChangeFormat;
 import org.etcdbench.report.util.RatioText;
 import org.etcdbench.report.util.Results;
 
@@ -139,9 +138,7 @@ public final class SizeSentences {
             .filter(difference -> difference.estimate().isPresent())
             .map(
                 difference ->
-                    shortName(difference.metric())
-                        + " "
-                        + DifferenceText.of(difference.estimate().orElseThrow()).ratio())
+                    shortName(difference.metric()) + " " + DifferenceText.of(difference).ratio())
             .reduce((a, b) -> a + ", " + b)
             .orElse("");
     return seen + " (preliminary)";
@@ -156,20 +153,19 @@ public final class SizeSentences {
     if (estimate.isEmpty()) {
       return "no " + name + " to compare: " + difference.whyNot();
     }
-    RatioText text = DifferenceText.of(estimate.get());
+    RatioText text = DifferenceText.of(difference);
     String within = estimate.get().design() == RatioEstimate.Design.WITHIN_RUN ? " within" : "";
     String interval = text.interval(" to ");
     if (interval.isEmpty()) {
       return name + " " + text.ratio() + " (preliminary)";
     }
     String behind = within.isEmpty() ? "" : ", from one run per side";
-    return difference.shown() == Difference.Shown.NOTHING && !difference.unconfirmed()
+    return difference.shown() == Difference.Shown.NOTHING
         ? "no significant difference in " + name + " (" + interval + behind + ")"
         : (name.equals("qps") ? text.ratio() + " the qps" : name + " " + text.ratio())
             + " ("
             + interval
             + behind
-            + (difference.unconfirmed() ? "; " + ChangeFormat.MEANING : "")
             + ")";
   }
 

@@ -41,8 +41,9 @@ public record StorageComparison(List<DisturbComparison.Side> sides) {
    *
    * @param baseline the baseline's geometric mean over all pairs
    * @param value the variant's geometric mean over all pairs
-   * @param interval the 95% interval of the ratio; null with too few pairs
-   * @param differs whether the difference is statistically significant
+   * @param interval that of the ratio, which excludes 1 only if it does so after the correction for
+   *     all figures; null with too few pairs
+   * @param differs whether the difference significantly exceeds 10%
    */
   public record Change(
       String variant,
@@ -55,6 +56,11 @@ public record StorageComparison(List<DisturbComparison.Side> sides) {
     /** The value divided by the baseline's. */
     public double ratio() {
       return value / baseline;
+    }
+
+    /** Whether the runs rule out that the sides are equal, even if only by a negligible amount. */
+    boolean beyondNoise() {
+      return differs || (interval != null && !interval.contains(1));
     }
   }
 
@@ -83,10 +89,10 @@ public record StorageComparison(List<DisturbComparison.Side> sides) {
             .filter(pairs -> pairs.base().length > 0)
             .toList();
     boolean complete = complete();
-    return all.stream().map(pairs -> change(pairs, complete ? ALPHA / all.size() : 0)).toList();
+    return all.stream().map(pairs -> change(pairs, all.size(), complete)).toList();
   }
 
-  private static Change change(Pairs pairs, double alpha) {
+  private static Change change(Pairs pairs, int figures, boolean complete) {
     double base = StatUtils.geometricMean(pairs.base());
     double other = StatUtils.geometricMean(pairs.other());
     Optional<LogEstimate> estimate =
@@ -97,9 +103,11 @@ public record StorageComparison(List<DisturbComparison.Side> sides) {
         pairs.figure(),
         base,
         other,
-        estimate.map(one -> one.interval95(other / base)).orElse(null),
+        estimate
+            .map(one -> one.interval(other / base, Math.min(1, figures * one.pBeyond(1))))
+            .orElse(null),
         pairs.base().length,
-        estimate.filter(one -> one.pBeyond(NEGLIGIBLE) < alpha).isPresent());
+        estimate.filter(one -> complete && one.pBeyond(NEGLIGIBLE) < ALPHA / figures).isPresent());
   }
 
   /** All sides run the same rounds in the same order. */
@@ -132,7 +140,7 @@ public record StorageComparison(List<DisturbComparison.Side> sides) {
     return sides.stream().mapToInt(side -> runs(side).size()).min().orElseThrow();
   }
 
-  private boolean complete() {
+  boolean complete() {
     return sides.stream()
         .allMatch(
             side ->

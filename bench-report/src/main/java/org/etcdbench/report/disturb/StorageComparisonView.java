@@ -20,11 +20,12 @@ public final class StorageComparisonView {
     List<String> names = comparison.sides().stream().map(DisturbComparison.Side::name).toList();
     List<Block> blocks = new ArrayList<>();
     comparison.sentences().forEach(sentence -> blocks.add(new Block.Prose(sentence)));
+    String undecided = comparison.complete() ? "may be small" : "incomplete";
     for (String variant : names) {
       List<List<String>> rows =
           comparison.changes().stream()
               .filter(change -> change.variant().equals(variant))
-              .map(StorageComparisonView::row)
+              .map(change -> row(change, undecided))
               .toList();
       if (!rows.isEmpty()) {
         blocks.add(
@@ -32,7 +33,7 @@ public final class StorageComparisonView {
                 "", "", List.of("", names.get(0), variant, "ratio", "95% interval", ""), 1, rows));
       }
     }
-    boolean marked = !comparison.changes().stream().allMatch(StorageComparison.Change::differs);
+    boolean marked = !comparison.changes().stream().allMatch(StorageComparison.Change::beyondNoise);
     blocks.add(
         new Block.Prose(
             Texts.join(
@@ -43,7 +44,7 @@ public final class StorageComparisonView {
     return Document.of("Storage: " + String.join(" vs ", names) + ", " + runs + " each", blocks);
   }
 
-  private static List<String> row(StorageComparison.Change change) {
+  private static List<String> row(StorageComparison.Change change, String undecided) {
     StorageFigure.Unit unit = change.figure().unit();
     Interval interval = change.interval();
     String direction = change.ratio() < 1 ? "lower" : "higher";
@@ -55,8 +56,8 @@ public final class StorageComparisonView {
         change.figure().label() + " (" + unit.symbol() + ")",
         unit.number(change.baseline()),
         unit.number(change.value()),
-        ChangeFormat.marked(ratio.ratio(), change.differs()),
+        ChangeFormat.marked(ratio.ratio(), change.beyondNoise()),
         ratio.interval("-"),
-        change.differs() ? direction : "");
+        change.differs() ? direction : change.beyondNoise() ? undecided : "");
   }
 }

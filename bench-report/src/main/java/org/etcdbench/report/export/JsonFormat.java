@@ -187,7 +187,7 @@ public final class JsonFormat {
     node.put("base_runs", estimate.get().baseSize());
     node.put("runs", estimate.get().size());
     node.put("ratio", finite(estimate.get().ratio()));
-    Optional<Interval> interval = estimate.get().interval95();
+    Optional<Interval> interval = difference.interval();
     node.put("low", finite(interval.map(Interval::low).orElse(Double.NaN)));
     node.put("high", finite(interval.map(Interval::high).orElse(Double.NaN)));
     node.put("p", finite(estimate.get().p()));

@@ -69,8 +69,8 @@ final class PageData {
     to.put("other", pair.other().value());
     to.put("metric", difference.metric().name());
     put(to, "ratio", estimate.ratio());
-    estimate
-        .interval95()
+    difference
+        .interval()
         .ifPresent(
             interval -> {
               put(to, "low", interval.low());

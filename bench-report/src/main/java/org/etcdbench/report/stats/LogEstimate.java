@@ -22,6 +22,9 @@ public record LogEstimate(double meanLog, double standardError, double degreesOf
   /** With this many degrees of freedom, Student's t is practically the normal distribution. */
   private static final double NORMAL_FREEDOM = 1e6;
 
+  /** Keeps the bounds of two runs at a strict level within the range of a double. */
+  private static final double MAX_HALF_WIDTH = 600;
+
   /** Estimates one value; empty with fewer than {@link #MIN_RUNS} scores. */
   public static Optional<LogEstimate> of(double... scores) {
     return ofLogs(RatioEstimate.logarithms(scores));
@@ -100,8 +103,33 @@ public record LogEstimate(double meanLog, double standardError, double degreesOf
    * which is no more certain than the runs' mean.
    */
   public Interval interval95(double reported) {
-    double halfWidth =
-        distribution().inverseCumulativeProbability((1 + Sample.CONFIDENCE) / 2) * standardError;
+    return atConfidence(Sample.CONFIDENCE, reported);
+  }
+
+  /**
+   * The interval of a ratio that is tested together with others, which contains 1 unless the ratio
+   * is significant. A correction for several tests holds each to a stricter level than 5%: the one
+   * at which its adjusted p-value would be 5%. If a ratio passes at 5% but fails at that level, its
+   * interval has that level. Every other ratio keeps its 95% interval.
+   *
+   * @param adjustedP {@code pBeyond(1)} after the correction
+   */
+  public Interval interval(double reported, double adjustedP) {
+    double alpha = 1 - Sample.CONFIDENCE;
+    Interval alone = interval95(reported);
+    return adjustedP <= alpha || alone.contains(1)
+        ? alone
+        : atConfidence(1 - alpha * pBeyond(1) / adjustedP, reported);
+  }
+
+  /** The estimate of the inverse ratio. */
+  public LogEstimate reciprocal() {
+    return new LogEstimate(-meanLog, standardError, degreesOfFreedom);
+  }
+
+  private Interval atConfidence(double confidence, double reported) {
+    double t = distribution().inverseCumulativeProbability((1 + confidence) / 2);
+    double halfWidth = Math.min(MAX_HALF_WIDTH, t * standardError);
     Interval ofRuns = new Interval(Math.exp(meanLog - halfWidth), Math.exp(meanLog + halfWidth));
     return ofRuns.contains(reported)
         ? ofRuns

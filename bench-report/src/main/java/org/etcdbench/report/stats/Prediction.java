@@ -99,7 +99,14 @@ public record Prediction(
   /** Returns the change as a ratio, with a 95% interval if the spread is known. */
   public RatioEstimate estimate() {
     return new RatioEstimate(
-        RatioEstimate.Design.RESULTS, baseSize, 1, Math.exp(change), interval(), p(), superiority);
+        RatioEstimate.Design.RESULTS,
+        baseSize,
+        1,
+        Math.exp(change),
+        interval(),
+        p(),
+        superiority,
+        null);
   }
 
   private @Nullable Interval interval() {

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param p the two-sided p-value
  * @param superiority the fraction of pairs in which the other score is larger, counting ties as
  *     half; 0.5 means no difference (Vargha and Delaney's A, 2000)
+ * @param logs the t distribution behind the interval; null if the interval has another source
  */
 public record RatioEstimate(
     Design design,
@@ -32,7 +33,8 @@ public record RatioEstimate(
     double ratio,
     @Nullable Interval interval,
     double p,
-    double superiority) {
+    double superiority,
+    @Nullable LogEstimate logs) {
 
   /** With fewer pairs, ranks give no 95% interval. */
   public static final int LEAST_PAIRS = 6;
@@ -100,7 +102,8 @@ public record RatioEstimate(
         Math.exp(Median.of(differences)),
         interval(differences, u -> without.upTo(least + 2 * u)),
         (tied ? RankSum.of(ranks, m) : without).twoSided(sum),
-        (sum - least) / (2.0 * n * m));
+        (sum - least) / (2.0 * n * m),
+        null);
   }
 
   /**
@@ -132,7 +135,8 @@ public record RatioEstimate(
         Math.exp(Median.of(walsh)),
         interval(walsh, w -> without.upTo(2 * w)),
         SignedRank.twoSided(differences),
-        (larger + equal / 2.0) / n);
+        (larger + equal / 2.0) / n,
+        null);
   }
 
   /**
@@ -158,7 +162,8 @@ public record RatioEstimate(
         ratio,
         spread.map(known -> known.interval95(ratio)).orElse(null),
         spread.map(known -> known.pBeyond(1)).orElse(1.0),
-        (1 + signs.average().orElse(0)) / 2);
+        (1 + signs.average().orElse(0)) / 2,
+        spread.orElse(null));
   }
 
   /**
@@ -177,7 +182,8 @@ public record RatioEstimate(
         ratio,
         logs.interval95(ratio),
         logs.pBeyond(1),
-        (1 + signs / base.length) / 2);
+        (1 + signs / base.length) / 2,
+        logs);
   }
 
   /** Returns the sorted means of all pairs, including each value paired with itself. */

@@ -12,7 +12,8 @@ import org.etcdbench.report.util.ChangeFormat;
  * The change of a figure relative to the baseline.
  *
  * @param ratio figure ÷ baseline; NaN if unknown
- * @param low lower bound of the ratio's 95% confidence interval; NaN with too few runs
+ * @param low lower bound of the ratio's interval, which has at least 95% confidence and contains 1
+ *     unless the change is significant; NaN with too few runs
  * @param high upper bound of that interval
  */
 public record Change(Kind kind, double ratio, double low, double high) {
@@ -35,7 +36,7 @@ public record Change(Kind kind, double ratio, double low, double high) {
     WORSE,
     /** Not significant, and at most 5%. */
     SAME,
-    /** Not significant, but it may be larger than 5%, or its interval excludes a ratio of 1. */
+    /** Not significant, but it may be larger than 5%. */
     UNCLEAR,
     /** There are too few runs to test for significance. */
     PRELIMINARY,
@@ -51,7 +52,7 @@ public record Change(Kind kind, double ratio, double low, double high) {
   private static Change of(Difference difference, RatioEstimate estimate) {
     // an interval from a single run omits the variation between runs, so it is too narrow
     boolean enough = !difference.has(RatioEstimate.Design.WITHIN_RUN);
-    Interval interval = enough ? estimate.interval95().orElse(null) : null;
+    Interval interval = enough ? difference.interval().orElse(null) : null;
     if (interval == null) {
       return new Change(Kind.PRELIMINARY, estimate.ratio(), Double.NaN, Double.NaN);
     }
@@ -63,9 +64,7 @@ public record Change(Kind kind, double ratio, double low, double high) {
     Kind kind =
         significant
             ? good(metric, ratio) ? Kind.BETTER : Kind.WORSE
-            : interval.contains(1) && interval.inside(1 / TOLERANCE, TOLERANCE)
-                ? Kind.SAME
-                : Kind.UNCLEAR;
+            : interval.inside(1 / TOLERANCE, TOLERANCE) ? Kind.SAME : Kind.UNCLEAR;
     return new Change(kind, ratio, interval.low(), interval.high());
   }
 
@@ -80,11 +79,6 @@ public record Change(Kind kind, double ratio, double low, double high) {
   /** Whether {@link #text} is a number, which a reader may want to check. */
   public boolean printedAsNumber() {
     return kind != Kind.SAME && kind != Kind.UNKNOWN;
-  }
-
-  /** See {@link Difference#unconfirmed}. */
-  boolean unconfirmed() {
-    return kind == Kind.UNCLEAR && (low > 1 || high < 1);
   }
 
   /**

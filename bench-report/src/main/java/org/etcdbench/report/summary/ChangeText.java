@@ -30,14 +30,12 @@ final class ChangeText {
       case SAME -> "no significant change (" + change.interval() + ")";
       // without the estimate, a wide interval would read as if nothing had changed
       case UNCLEAR ->
-          change.unconfirmed()
-              ? withDirection(change, what) + ", " + ChangeFormat.MEANING
-              : change.format().change()
-                  + ", "
-                  + ChangeFormat.MEANING
-                  + (boundsNothing(change)
-                      ? " (" + change.interval() + ")"
-                      : "; " + bound(change, metric));
+          change.format().change()
+              + ", "
+              + ChangeFormat.MEANING
+              + (boundsNothing(change)
+                  ? " (" + change.interval() + ")"
+                  : "; " + bound(change, metric));
       case PRELIMINARY, UNKNOWN ->
           what + " " + change.format().change() + " (one run; " + ChangeFormat.MEANING + ")";
     };
@@ -45,7 +43,7 @@ final class ChangeText {
 
   /** Whether {@link #of} omits the metric, because the change may go either way. */
   static boolean omitsMetric(Change change) {
-    return change.kind() == Change.Kind.UNCLEAR && !change.unconfirmed();
+    return change.kind() == Change.Kind.UNCLEAR;
   }
 
   /** Such as {@code at most 7% worse}, for a change whose interval includes a loss. */

@@ -5,7 +5,6 @@ import java.util.Optional;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.stats.Interval;
-import org.etcdbench.report.util.ChangeFormat;
 
 /**
  * One change of a headline, such as the cost of 7 members for writes to the leader. Every format
@@ -16,8 +15,9 @@ import org.etcdbench.report.util.ChangeFormat;
  * @param scenario the test behind {@code other}; for a prediction, the test that was measured
  * @param metric what changes, such as throughput
  * @param ratio other ÷ base, for the metric: a throughput ratio of 0.85 is a loss of 15%
- * @param interval the ratio's 95% interval, which includes the error of an estimate or prediction;
- *     empty if the decision is {@code PRELIMINARY} or {@code UNKNOWN}
+ * @param interval the ratio's interval, with at least 95% confidence, which includes the error of
+ *     an estimate or prediction, and contains 1 unless the change is significant; empty if the
+ *     decision is {@code PRELIMINARY} or {@code UNKNOWN}
  * @param decision {@code UNKNOWN} if members queued for this machine's CPUs, so that the ratio says
  *     little about etcd
  * @param runs the number of runs behind the ratio, on the side that has fewer
@@ -108,9 +108,7 @@ public record HeadlineChange(
       case BETTER -> "better";
       case WORSE -> "worse";
       case SAME -> "same";
-      // an interval can exclude zero by chance, because the headline has several
-      case UNCLEAR ->
-          change().unconfirmed() ? ChangeFormat.MEANING : ChangeText.bound(change(), metric);
+      case UNCLEAR -> ChangeText.bound(change(), metric);
       case PRELIMINARY -> "too few runs";
       case UNKNOWN -> "unknown";
     };

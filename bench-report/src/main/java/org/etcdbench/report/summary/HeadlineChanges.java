@@ -6,13 +6,11 @@ import org.apache.commons.math3.util.Precision;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.BenjaminiHochberg;
 import org.etcdbench.report.stats.Interval;
-import org.etcdbench.report.stats.Sample;
 import org.etcdbench.report.summary.HeadlineChange.Basis;
 import org.etcdbench.report.summary.HeadlineChange.Quantity;
 import org.etcdbench.report.summary.HeadlineChange.Side;
@@ -91,19 +89,19 @@ record HeadlineChanges(MachineEffects effects, Differences differences, List<Key
     return new Side(row.value(), members ? Precision.round(rate, 6) : usPerSec / rate);
   }
 
-  /** Measured figures use the same significance test as the tables. */
+  /** Measured figures have the same interval and verdict as in the tables. */
   private Change decide(KeyFigure figure) {
     KeyFigure.Source source = figure.source();
     Interval interval = figure.interval95().orElse(null);
     if (interval == null) {
       return new Change(Change.Kind.PRELIMINARY, figure.estimate(), Double.NaN, Double.NaN);
     }
-    boolean significant =
-        source.modeled()
-            ? !interval.contains(1) && adjustedP(figure) <= 1 - Sample.CONFIDENCE
-            : differences.of(source.row(), source.metric()).orElseThrow().shown()
-                == Difference.Shown.DIFFERENT;
-    return Change.of(source.metric(), figure.estimate(), interval, significant);
+    if (source.modeled()) {
+      Interval tested = interval.contains(1) ? interval : figure.interval(adjustedP(figure));
+      return Change.of(source.metric(), figure.estimate(), tested, !tested.contains(1));
+    }
+    Change measured = Change.of(differences.of(source.row(), source.metric()).orElseThrow());
+    return measured.kind() == Change.Kind.UNKNOWN ? undecided(figure.estimate()) : measured;
   }
 
   /** Adjusts among the headline's figures only, as {@link Differences} does for measured ones. */

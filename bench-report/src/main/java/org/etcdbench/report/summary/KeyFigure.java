@@ -145,6 +145,11 @@ public final class KeyFigure {
     return spread().map(known -> withBias(known.interval95(estimate)));
   }
 
+  /** See {@link LogEstimate#interval}. The figure must have more than one run. */
+  Interval interval(double adjustedP) {
+    return withBias(spread().orElseThrow().interval(estimate, adjustedP));
+  }
+
   /** The uncertainty from the runs and from the method together. */
   Optional<LogEstimate> spread() {
     return Optional.ofNullable(spread).map(runs -> runs.withError(methodLogError()));

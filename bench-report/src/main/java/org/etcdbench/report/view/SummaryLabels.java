@@ -135,26 +135,48 @@ final class SummaryLabels {
     if (EstimateTable.of(summary).isEmpty()) {
       return "";
     }
+    return subject + " (" + runs(summary) + "; " + ChangeFormat.MARK + " marks possible noise)";
+  }
+
+  /** Such as {@code 2 runs} or {@code 2-5 runs}. */
+  private static String runs(Summary summary) {
     IntSummaryStatistics runs =
         summary.tests().stream()
             .flatMap(test -> test.figures().stream())
             .mapToInt(Figures::runs)
             .filter(count -> count > 0)
             .summaryStatistics();
-    return subject
-        + " ("
-        + (runs.getMin() < runs.getMax() ? runs.getMin() + "-" : "")
-        + Units.count(runs.getMax(), "run")
-        + "; "
-        + ChangeFormat.MARK
-        + " marks possible noise)";
+    return (runs.getMin() < runs.getMax() ? runs.getMin() + "-" : "")
+        + Units.count(runs.getMax(), "run");
+  }
+
+  /** Whether a table has several changes, and each of them may be noise. */
+  static boolean decidesNothing(List<Change> changes) {
+    List<Change> known = changes.stream().filter(one -> one.kind() != Change.Kind.UNKNOWN).toList();
+    return known.size() > 1
+        && known.stream().allMatch(one -> one.printedAsNumber() && !one.significant());
+  }
+
+  /** Takes the place of a table of measurements that {@link #decidesNothing}. */
+  static String undecidedTable(Summary summary) {
+    return "The full report (--full) has the figures measured on this machine, where "
+        + runs(summary)
+        + " cannot tell any change from noise.";
   }
 
   /** Explains the mark of a change; empty if these changes lack it, or the title explains it. */
   static String uncertainLegend(Summary summary, Stream<Change> changes) {
-    return ChangeCells.legend(changes)
-        .filter(any -> EstimateTable.of(summary).isEmpty())
-        .orElse("");
+    List<Change> all = changes.toList();
+    if (EstimateTable.of(summary).isPresent()) {
+      return "";
+    }
+    return decidesNothing(all)
+        ? "Every change is marked "
+            + ChangeFormat.MARK
+            + " because "
+            + runs(summary)
+            + " cannot tell it from noise."
+        : ChangeCells.legend(all.stream()).orElse("");
   }
 
   /** The latency in milliseconds. Tables of sizes also print its change for a closed load. */

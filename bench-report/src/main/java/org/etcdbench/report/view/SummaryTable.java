@@ -63,6 +63,20 @@ final class SummaryTable {
     notes.removeIf(String::isEmpty);
   }
 
+  /**
+   * The table of the default summary. Beside an estimate, one that decides nothing would only seem
+   * to contradict it, so it is left out unless it shows which test is invalid.
+   */
+  List<Block> brief() {
+    boolean dispensable =
+        EstimateTable.of(summary).isPresent()
+            && SummaryLabels.decidesNothing(changes)
+            && !any(test -> !test.figures().stream().allMatch(Figures::usable));
+    return dispensable
+        ? List.of(new Block.Prose(SummaryLabels.undecidedTable(summary)))
+        : blocks(SummaryLabels.contrastingTitle(summary));
+  }
+
   /** The table and its notes. */
   List<Block> blocks(String title) {
     // the tests that an estimate is about come directly after it

@@ -124,9 +124,7 @@ public final class SummaryView {
         : new Block.Fitted(
             List.of(AnswerView.contrast(summary), bars),
             rows.variants(),
-            variant ->
-                new SummaryTable(summary, rows, variant)
-                    .blocks(SummaryLabels.contrastingTitle(summary)));
+            variant -> new SummaryTable(summary, rows, variant).brief());
   }
 
   private Document document(Block figures, boolean suggestNextStep) {

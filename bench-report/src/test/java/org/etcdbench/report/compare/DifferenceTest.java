@@ -95,7 +95,7 @@ class DifferenceTest {
   void showsNoDifferenceBelowWhatHistogramsResolve(
       double ratio, double low, double high, Shown shown) {
     RatioEstimate estimate =
-        new RatioEstimate(Design.UNPAIRED, 5, 5, ratio, new Interval(low, high), 0.01, 0.9);
+        new RatioEstimate(Design.UNPAIRED, 5, 5, ratio, new Interval(low, high), 0.01, 0.9, null);
 
     assertThat(new Difference(Metrics.QPS, 100, 100 * ratio, estimate, "").shown())
         .isEqualTo(shown);
@@ -105,9 +105,9 @@ class DifferenceTest {
   @Test
   void amongManyRatiosAFewThatLookLikeDifferencesMayBeChance() {
     RatioEstimate p03 =
-        new RatioEstimate(Design.UNPAIRED, 5, 5, 0.8, new Interval(0.7, 0.9), 0.03, 0.1);
+        new RatioEstimate(Design.UNPAIRED, 5, 5, 0.8, new Interval(0.7, 0.9), 0.03, 0.1, null);
     RatioEstimate p50 =
-        new RatioEstimate(Design.UNPAIRED, 5, 5, 1.1, new Interval(0.7, 1.5), 0.5, 0.6);
+        new RatioEstimate(Design.UNPAIRED, 5, 5, 1.1, new Interval(0.7, 1.5), 0.5, 0.6, null);
     Difference shown = new Difference(Metrics.QPS, 100, 80, p03, "");
     Difference not = new Difference(Metrics.QPS, 100, 110, p50, "");
 

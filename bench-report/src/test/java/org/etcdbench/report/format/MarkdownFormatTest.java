@@ -35,7 +35,7 @@ class MarkdownFormatTest {
   @Test
   void theHeadlineSaysWhatMayBeChance() throws IOException {
     assertThat(write(ReportFormatsTest.sample("drivers")))
-        .containsPattern("(?m)^- \\*\\*Writes:\\*\\* 8% .*\\(3% to 13%\\), may be noise$");
+        .containsPattern("(?m)^- \\*\\*Writes:\\*\\* -8%, may be noise; at most 16% worse$");
   }
 
   @Test

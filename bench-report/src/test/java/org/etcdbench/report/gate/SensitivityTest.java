@@ -51,7 +51,8 @@ class SensitivityTest {
   }
 
   private static GatedFigure figure(String test, Metric metric, double visible) {
-    RatioEstimate same = new RatioEstimate(RatioEstimate.Design.RESULTS, 10, 1, 1, null, 1, 0.5);
+    RatioEstimate same =
+        new RatioEstimate(RatioEstimate.Design.RESULTS, 10, 1, 1, null, 1, 0.5, null);
     Candidate candidate =
         new Candidate(
             new GatedRow(test, test, false, List.of(), List.of(), false, false),

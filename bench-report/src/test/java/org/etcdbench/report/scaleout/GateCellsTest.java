@@ -62,7 +62,7 @@ class GateCellsTest {
       double ratio, double p, GateVerdict verdict, @Nullable RunsAdvice advice) {
     RatioEstimate estimate =
         new RatioEstimate(
-            RatioEstimate.Design.UNPAIRED, 5, 5, ratio, new Interval(1.01, 1.09), p, 0.9);
+            RatioEstimate.Design.UNPAIRED, 5, 5, ratio, new Interval(1.01, 1.09), p, 0.9, null);
     Candidate candidate =
         new Candidate(
             ROW,

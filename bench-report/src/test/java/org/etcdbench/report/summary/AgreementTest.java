@@ -31,7 +31,6 @@ import org.etcdbench.report.format.Views;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.HeadlineChange.Basis;
 import org.etcdbench.report.summary.HeadlineChange.Quantity;
-import org.etcdbench.report.util.ChangeFormat;
 import org.etcdbench.report.view.SummaryView;
 import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Named;
@@ -174,6 +173,8 @@ class AgreementTest {
     if (decision.equals("better") || decision.equals("worse")) {
       boolean higher = decision.equals("better") == change.get("metric").asText().equals("qps");
       assertThat(higher ? low > 1 : high < 1).as("%s", change).isTrue();
+    } else {
+      assertThat(1.0).as("%s", change).isBetween(low, high);
     }
   }
 
@@ -217,9 +218,7 @@ class AgreementTest {
               " ",
               Units.change(change.ratio()),
               change.interval(),
-              change.unconfirmed()
-                  ? ChangeFormat.MEANING
-                  : WORDS.get(json.get("decision").asText()));
+              WORDS.get(json.get("decision").asText()));
       return "([(\\d.,)]+ ){2}" + Pattern.quote(row.replace("  ", " "));
     }
     boolean throughput = json.get("metric").asText().equals("qps");

@@ -25,13 +25,13 @@ import org.etcdbench.report.util.ChangeFormat;
 import org.etcdbench.report.write.TerminalWriter;
 import org.junit.jupiter.api.Test;
 
-/** Checks that a report says "no difference" only if the printed interval agrees. */
+/** Checks that a report denies or doubts a difference exactly if the printed interval agrees. */
 class WordsAndIntervalsTest {
   private static final Pattern DENIED_RATIO =
       Pattern.compile("no significant difference in \\S+ \\(([\\d.]+) to ([\\d.]+)");
   private static final Pattern DENIED_CHANGE =
       Pattern.compile(
-          "(?:no significant change|not significant|same) \\(?([-+]?[\\d.]+)% to ([-+]?[\\d.]+)%");
+          "(?:no significant change|not significant|same|%\\?|may be noise) \\(?([-+]?[\\d.]+)% to ([-+]?[\\d.]+)%");
 
   private final Random random = new Random(1);
 
@@ -44,15 +44,15 @@ class WordsAndIntervalsTest {
             .toList();
 
     for (Difference difference : all) {
-      boolean containsOne = difference.ratio().interval().contains(1);
       boolean significant = difference.shown() == Difference.Shown.DIFFERENT;
       Change change = Change.of(difference);
+      boolean containsOne = change.interval95().orElseThrow().contains(1);
       for (String words :
           List.of(change.text(), ChangeText.of(change, Metrics.QPS, "throughput"))) {
         boolean denied = words.matches("no .*|same");
         boolean doubted = words.contains(ChangeFormat.MEANING) || words.endsWith(ChangeFormat.MARK);
         assertThat(denied || doubted).as("%s: %s", words, change).isEqualTo(!significant);
-        assertThat(denied && !containsOne).as("%s: %s", words, change).isFalse();
+        assertThat(denied || doubted).as("%s: %s", words, change).isEqualTo(containsOne);
       }
     }
     assertThat(all.stream().filter(Difference::unconfirmed).count()).isGreaterThan(50);
@@ -116,8 +116,7 @@ class WordsAndIntervalsTest {
         .allMatch(
             node ->
                 (node.get("low").asDouble() > 1 || node.get("high").asDouble() < 1)
-                    == (node.get("unconfirmed").asBoolean()
-                        || node.get("shown").asText().equals("different")));
+                    == node.get("shown").asText().equals("different"));
   }
 
   private BenchResult result() {

@@ -83,8 +83,10 @@ final class ComparisonNotes {
               + (paired ? "paired runs." : "individual runs."));
     }
     ChangeCells.legend(changes.stream()).ifPresent(notes::add);
-    if (differences.stream().anyMatch(one -> one.has(RatioEstimate.Design.WITHIN_RUN))) {
-      notes.add("Its interval is within-run only and excludes run-to-run variation.");
+    if (differences.stream()
+        .anyMatch(one -> one.unconfirmed() && !one.has(RatioEstimate.Design.WITHIN_RUN))) {
+      notes.add(
+          "Where only the number of comparisons or the histograms' resolution leaves a change in doubt, its interval allows for that too.");
     }
   }
 

@@ -22,7 +22,6 @@ import org.etcdbench.report.doc.Table.Head;
 import org.etcdbench.report.doc.Tone;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
-import org.etcdbench.report.stats.RatioEstimate;
 import org.etcdbench.report.summary.Change;
 import org.etcdbench.report.util.ComparedFigures;
 import org.etcdbench.report.view.HeadlineChart;
@@ -124,17 +123,7 @@ public final class ComparisonSection {
   }
 
   static Cell change(Pair pair, Metric metric) {
-    if (!pair.valid()) {
-      return Cell.EMPTY;
-    }
-    Change change = pair.change(metric);
-    // unlike a summary, this table also shows an interval from within a single run
-    return ChangeCells.withInterval(
-        pair.by(metric)
-            .estimate()
-            .flatMap(RatioEstimate::interval95)
-            .map(range -> new Change(change.kind(), change.ratio(), range.low(), range.high()))
-            .orElse(change));
+    return pair.valid() ? ChangeCells.withInterval(pair.change(metric)) : Cell.EMPTY;
   }
 
   private static String bottleneck(Row row) {
