@@ -99,7 +99,8 @@ case ${REFERENCE:+paired}:$code in
   *) fail $code ;;
 esac
 
-"$BENCH" trend "$history" --html "$REPORTS/trend.html" >"$REPORTS/trend.txt" 2>&1
+"$BENCH" trend "$history" --html "$REPORTS/trend.html" --fail-on-regression >"$REPORTS/trend.txt" 2>"$REPORTS/trend.err"
+lasting=$?
 
 nights=$(find -H "$RESULTS" -mindepth 2 -maxdepth 2 -name run.json | wc -l)
 if [ -z "$REFERENCE" ] && [ "$nights" -le 5 ]; then
@@ -112,11 +113,20 @@ fi
 "$BENCH" gate --baseline "$history" $GATE_OPTIONS --junit "$REPORTS/gate.xml" "$history/latest" \
   >"$REPORTS/last.txt" 2>"$REPORTS/last.err"
 code=$?
-{ cat "$REPORTS/last.err"; printf '\nThe trend (%s):\n' "$REPORTS/trend.html"; cat "$REPORTS/trend.txt"; } >>"$REPORTS/last.txt"
+decision=$(head -n 1 "$REPORTS/last.txt")
+decision=${decision%.}
+# Of the trend, only a lasting loss adds to the decision. Its first paragraph says when that began.
+{
+  cat "$REPORTS/last.err"
+  printf '\nPage: %s\n' "$REPORTS/trend.html"
+  cat "$REPORTS/trend.err"
+  [ $lasting -ne 10 ] || sed '/^$/q' "$REPORTS/trend.txt"
+} >>"$REPORTS/last.txt"
 case $code in
   0) head -n 1 "$REPORTS/last.txt"; problem= ;;
-  10) problem="performance regression, too many errors or a missed target" ;;
-  11) problem="inconclusive or suspicious" ;;
+  # Without a baseline, gate prints no decision, and only a target can fail.
+  10) problem=${decision:-a target was missed} ;;
+  11) problem=${decision:-inconclusive} ;;
   12) problem="not comparable with the baseline" ;;
   13) problem="the result is invalid" ;;
   *) problem="gate failed with exit code $code" ;;

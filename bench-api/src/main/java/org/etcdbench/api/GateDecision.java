@@ -5,6 +5,7 @@ import org.etcdbench.report.gate.GateAnswer;
 import org.etcdbench.report.gate.GateRefusal;
 import org.etcdbench.report.gate.GateVerdict;
 import org.etcdbench.report.gate.GateView;
+import org.etcdbench.report.gate.GatedResults;
 import org.etcdbench.report.write.TerminalWriter;
 import org.etcdbench.runner.GateRunner;
 import org.jspecify.annotations.Nullable;
@@ -16,10 +17,12 @@ import org.jspecify.annotations.Nullable;
 public final class GateDecision {
 
   private final GateAnswer answer;
+  private final GatedResults results;
   private final ProgramHints hints;
 
-  private GateDecision(GateAnswer answer, ProgramHints hints) {
+  private GateDecision(GateAnswer answer, GatedResults results, ProgramHints hints) {
     this.answer = answer;
+    this.results = results;
     this.hints = hints;
   }
 
@@ -36,7 +39,7 @@ public final class GateDecision {
       @Nullable Throwable cause,
       ProgramHints hints) {
     if (answer instanceof GateRunner.Answer.Decided decided) {
-      return new GateDecision(GateAnswer.of(decided.report(), result), hints);
+      return new GateDecision(GateAnswer.of(decided.report(), result), decided.results(), hints);
     }
     GateRefusal refusal = ((GateRunner.Answer.Refused) answer).refusal();
     String message = hints.reword(refusal.what() + ": " + String.join("; ", refusal.reasons()));
@@ -84,7 +87,7 @@ public final class GateDecision {
     return BenchException.unchecked(
         () -> {
           StringBuilder text = new StringBuilder();
-          TerminalWriter.USUAL.writeSummary(GateView.of(answer).withoutCommand(), text);
+          TerminalWriter.USUAL.writeSummary(GateView.of(answer, results).withoutCommand(), text);
           return hints.reword(text.toString());
         });
   }

@@ -15,6 +15,7 @@ import org.etcdbench.report.gate.GateRefusal;
 import org.etcdbench.report.gate.GateRefusal.Kind;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateRules;
+import org.etcdbench.report.gate.GatedResults;
 import org.etcdbench.report.gate.ResultGate;
 import org.etcdbench.report.gate.StartSpreads;
 import org.etcdbench.report.gate.Tolerances;
@@ -54,7 +55,8 @@ public record GateRunner(
   public sealed interface Answer {
 
     /** The results were compared. */
-    record Decided(GateReport report, List<String> warnings) implements Answer {}
+    record Decided(GateReport report, GatedResults results, List<String> warnings)
+        implements Answer {}
 
     /** The results cannot be compared. */
     record Refused(GateRefusal refusal) implements Answer {}
@@ -91,7 +93,9 @@ public record GateRunner(
     if (answer instanceof Answer.Decided decided) {
       Stream<String> stale = StaleLatest.warning(resultsFolder, result).stream();
       return new Answer.Decided(
-          decided.report(), Stream.concat(stale, decided.warnings().stream()).toList());
+          decided.report(),
+          decided.results(),
+          Stream.concat(stale, decided.warnings().stream()).toList());
     }
     return answer;
   }
@@ -166,6 +170,7 @@ public record GateRunner(
     }
     return new Answer.Decided(
         gate.judge(),
+        new GatedResults(baseline.newest(), result),
         Stream.concat(mismatches.stream(), gate.notes().stream()).distinct().toList());
   }
 

@@ -33,6 +33,7 @@ class GateCommandTest {
         .startsWith(
             """
             PASS: no regression in 1 metric.
+            Build: etcd 3.6.4
             Compared 20260102T000000Z-quick with 20260101T000000Z-quick.
             """);
   }
@@ -46,6 +47,7 @@ class GateCommandTest {
         .startsWith(
             """
             REGRESSION: 2 of 2 metrics got worse (99% confidence).
+            Build: etcd 3.6.4
             Compared 20260102T000000Z-quick with 20260101T000000Z-quick.
             """)
         .contains("REGRESSION: worse");

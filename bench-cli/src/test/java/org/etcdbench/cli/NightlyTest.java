@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.result.BenchResult;
@@ -64,14 +65,15 @@ class NightlyTest {
 
   @ParameterizedTest
   @CsvSource({
-    "0, 0, ''",
-    "0, 10, lasting loss in the last 14 results",
-    "11, 0, inconclusive or suspicious",
-    "11, 10, inconclusive or suspicious; lasting loss in the last 14 results",
-    "10, 0, 'performance regression, too many errors or a missed target'"
+    "0, PASS., 0, ''",
+    "0, PASS., 10, lasting loss in the last 14 results",
+    "11, INCONCLUSIVE: suspicious., 0, INCONCLUSIVE: suspicious",
+    "11, INCONCLUSIVE: suspicious., 10, INCONCLUSIVE: suspicious; lasting loss in the last 14 results",
+    "10, REGRESSION: 1 of 2., 0, REGRESSION: 1 of 2",
+    "10, '', 0, a target was missed"
   })
   void aNightSendsAtMostOneMailAndExitsWithTheCodeOfGate(
-      int gateCode, int trendCode, String subject) throws Exception {
+      int gateCode, String decision, int trendCode, String subject) throws Exception {
     for (int night = 0; night <= NIGHTS_BEFORE; night++) {
       Files.createFile(
           Files.createDirectories(directory.resolve("results/" + night)).resolve("run.json"));
@@ -79,10 +81,10 @@ class NightlyTest {
     shell.launcher(
         """
         case $* in
-          gate*) exit %s ;;
+          gate*) echo '%s'; exit %s ;;
           *--fail-on-regression) exit %s ;;
         esac"""
-            .formatted(gateCode, trendCode));
+            .formatted(decision, gateCode, trendCode));
 
     assertThat(night()).isEqualTo(gateCode);
     assertThat(shell.read("subjects"))
@@ -116,6 +118,40 @@ class NightlyTest {
     assertThat(shell.read("reports/gate.xml")).contains("20260101T020000Z-regression-a");
     assertThat(shell.read("reports/trend.html")).contains("Trend of 1 pair");
     assertThat(shell.read("subjects")).hasLineCount(code == 0 ? 0 : 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, 1, 1, PASS, 0",
+    "0, 1, 1.2, REGRESSION, 1",
+    "10, 1, 1.2, REGRESSION, 1",
+    "10, 5, 1.2, REGRESSION, 1"
+  })
+  @QuickSystemTest
+  void thePageAndTheMailGiveOneVerdictAndCountAndNameTonightsBuild(
+      int goodNights, int nights, double cpu, String verdict, int regressions) throws Exception {
+    int code = regressions == 0 ? ExitCode.OK : ExitCode.REGRESSION;
+    List<BenchResult> all = new PairSamples().add(goodNights, 1).add(nights, cpu).results();
+    LatestLink.pointTo(KeptResults.keepAll(shell.measured(), all));
+    shell
+        .set("REFERENCE", "old")
+        .set("UNDER_TEST", "--etcd new")
+        .launcher(shell.replay(code) + JobShell.product());
+
+    assertThat(night()).isEqualTo(code);
+
+    String mail = shell.read("reports/last.txt");
+    String page = shell.read("reports/trend.html");
+    String count = mail.lines().findFirst().orElseThrow().substring(verdict.length() + 2);
+    String build = "commit " + PairSamples.commit(goodNights + nights);
+    assertThat(mail).startsWith(verdict).contains(build).doesNotContain("BEHIND", "WAIT");
+    assertThat(mail.lines().filter(line -> line.endsWith("  worse"))).hasSize(regressions);
+    assertThat(count).startsWith(regressions == 0 ? "no regression" : regressions + " of ");
+    assertThat(mail.contains("\nWORSE")).isEqualTo(nights > 1);
+    assertThat(page)
+        .contains(">" + verdict + "<", build, "limit 4%")
+        .containsIgnoringCase(count)
+        .doesNotContain(">BEHIND<", ">WAIT<");
   }
 
   @Test

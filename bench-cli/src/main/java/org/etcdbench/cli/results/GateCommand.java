@@ -22,7 +22,6 @@ import org.etcdbench.report.doc.Document;
 import org.etcdbench.report.gate.GateAnswer;
 import org.etcdbench.report.gate.GateJson;
 import org.etcdbench.report.gate.GateRefusal;
-import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateRules;
 import org.etcdbench.report.gate.GateView;
 import org.etcdbench.report.gate.StartSpreads;
@@ -176,7 +175,7 @@ public final class GateCommand implements Callable<Integer> {
             line -> err("# excluded from the baseline: " + line));
     if (answer instanceof GateRunner.Answer.Decided decided) {
       decided.warnings().forEach(this::warn);
-      return side.code(decide(decided.report(), result, side));
+      return side.code(decide(decided, result, side));
     }
     return side.code(refuse(((GateRunner.Answer.Refused) answer).refusal(), result, side));
   }
@@ -192,9 +191,9 @@ public final class GateCommand implements Callable<Integer> {
     };
   }
 
-  private int decide(GateReport report, BenchResult result, SideFiles side) {
-    GateAnswer answer = new GateAnswer(report, Targets.of(result), failOnInconclusive);
-    Document document = GateView.of(answer);
+  private int decide(GateRunner.Answer.Decided decided, BenchResult result, SideFiles side) {
+    GateAnswer answer = new GateAnswer(decided.report(), Targets.of(result), failOnInconclusive);
+    Document document = GateView.of(answer, decided.results());
     print(answer, document);
     spec.commandLine().getOut().flush();
     files.write(answer, document, result, side);

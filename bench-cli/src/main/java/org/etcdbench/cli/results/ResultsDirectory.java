@@ -5,9 +5,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -28,8 +30,13 @@ import org.etcdbench.report.compare.ResumedStops;
  * @param results the complete results, sorted by directory name
  * @param problems one message for each skipped entry
  * @param unusable the names of the skipped entries that are missing from a history
+ * @param directories that of each result, by its ID, because a directory can be renamed
  */
-record ResultsDirectory(List<ResultSummary> results, List<String> problems, List<String> unusable) {
+record ResultsDirectory(
+    List<ResultSummary> results,
+    List<String> problems,
+    List<String> unusable,
+    Map<String, Path> directories) {
   private static final Pattern RESULT_NAME = Pattern.compile("\\d{8}T\\d{6}Z-.+");
   private static final Pattern ARCHIVE_SUFFIX = Pattern.compile("\\.(tar(\\.\\w+)?|tgz|zip|7z)$");
 
@@ -62,18 +69,20 @@ record ResultsDirectory(List<ResultSummary> results, List<String> problems, List
     }
 
     // parsing is CPU-bound, so read in parallel
-    List<Entry> entries =
-        list(directory).parallelStream().map(path -> entry(path, summaries)).toList();
+    List<Path> paths = list(directory);
+    List<Entry> entries = paths.parallelStream().map(path -> entry(path, summaries)).toList();
     List<ResultSummary> results = new ArrayList<>();
     List<String> problems = new ArrayList<>();
-    Set<String> ids = new HashSet<>();
-    for (Entry entry : entries) {
+    Map<String, Path> directories = new HashMap<>();
+    for (int i = 0; i < entries.size(); i++) {
+      Entry entry = entries.get(i);
+      Path path = paths.get(i);
       entry.problem().ifPresent(problems::add);
       entry
           .result()
           .ifPresent(
               result -> {
-                if (ids.add(result.id())) {
+                if (directories.putIfAbsent(result.id(), path) == null) {
                   results.add(result);
                 } else {
                   problems.add(result.id() + ": skipped, because another result has the same id");
@@ -93,7 +102,14 @@ record ResultsDirectory(List<ResultSummary> results, List<String> problems, List
               + ": contains no complete result");
     }
     return new ResultsDirectory(
-        results, problems, entries.stream().flatMap(entry -> entry.unusable().stream()).toList());
+        results,
+        problems,
+        entries.stream().flatMap(entry -> entry.unusable().stream()).toList(),
+        directories);
+  }
+
+  Path directoryOf(ResultSummary result) {
+    return Objects.requireNonNull(directories.get(result.id()));
   }
 
   private static List<Path> list(Path directory) {

@@ -5,6 +5,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.DocumentPrinter;
@@ -22,6 +23,7 @@ import org.etcdbench.core.result.store.Summaries;
 import org.etcdbench.report.compare.RowPattern;
 import org.etcdbench.report.doc.Document;
 import org.etcdbench.report.export.OutputKind;
+import org.etcdbench.report.trend.LatestDecision;
 import org.etcdbench.report.trend.OtavaFiles;
 import org.etcdbench.report.trend.Pairs;
 import org.etcdbench.report.trend.Trend;
@@ -30,6 +32,7 @@ import org.etcdbench.report.trend.TrendMetric;
 import org.etcdbench.report.trend.TrendSettings;
 import org.etcdbench.report.trend.TrendView;
 import org.etcdbench.report.write.TerminalWriter;
+import org.etcdbench.runner.RunRefusedException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -138,7 +141,8 @@ public final class TrendCommand implements Callable<Integer> {
       writeOtava(trend, otava, side);
     }
     if (html != null) {
-      Document page = TrendView.of(trend, skipped).titled(TrendView.pageTitle(trend));
+      Document page =
+          TrendView.of(trend, skipped, decision(read, pairs)).titled(TrendView.pageTitle(trend));
       side.replace(
           HTML,
           html,
@@ -147,6 +151,23 @@ public final class TrendCommand implements Callable<Integer> {
     }
     boolean worse = failOnRegression && !trend.regressions().isEmpty();
     return side.code(worse ? ExitCode.REGRESSION : ExitCode.OK);
+  }
+
+  /**
+   * Empty for a selection of tests or metrics, because the gate's decision covers the others too.
+   */
+  private Optional<LatestDecision> decision(ResultsDirectory read, Pairs pairs) {
+    if (!metrics.isEmpty() || !rows.patterns().isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      return LatestGate.of(directory, read, pairs);
+    } catch (RunRefusedException e) {
+      spec.commandLine()
+          .getErr()
+          .println("WARNING the page has no decision on the newest result: " + e.getMessage());
+      return Optional.empty();
+    }
   }
 
   private void checkOutputs() throws IOException {

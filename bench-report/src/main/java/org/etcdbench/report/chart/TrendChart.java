@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -17,6 +18,8 @@ import org.etcdbench.report.stats.Interval;
  * @param segments ordered by first score
  * @param changes in any order
  * @param newReferences the indices of the first scores that are relative to a new reference
+ * @param limit for differences from a reference, the largest tolerated one; the axis then includes
+ *     it and zero
  */
 public record TrendChart(
     String title,
@@ -24,7 +27,8 @@ public record TrendChart(
     List<Score> scores,
     List<Segment> segments,
     List<Change> changes,
-    List<Integer> newReferences)
+    List<Integer> newReferences,
+    OptionalDouble limit)
     implements Chart {
 
   private static final int LANES = 3;
@@ -112,7 +116,9 @@ public record TrendChart(
             .filter(Score::spike)
             .map(s -> "Spike on %s: %s.".formatted(s.date(), unit.text(s.value())));
     Stream<String> moved = newReferences.stream().map(at -> "New reference on " + date(at) + ".");
-    return Stream.of(Stream.of(range), changed, moved, spikes)
+    Stream<String> tolerated =
+        limit.stream().mapToObj(value -> "The limit is " + unit.text(value) + ".");
+    return Stream.of(Stream.of(range), tolerated, changed, moved, spikes)
         .flatMap(s -> s)
         .collect(Collectors.joining(" "));
   }
@@ -153,6 +159,7 @@ public record TrendChart(
       draw(svg, sorted().get(i), places.get(i), bottom);
     }
     newReferences.forEach(at -> newReference(svg, at, xs, frame));
+    limit.ifPresent(value -> zeroAndLimit(svg, frame, ys, value));
     intervals(svg, xs, ys);
     line(svg, xs, ys);
     segments(svg, xs, ys);
@@ -167,7 +174,14 @@ public record TrendChart(
         scores.stream()
             .flatMap(score -> score.interval95().stream())
             .flatMapToDouble(interval -> DoubleStream.of(interval.low(), interval.high()));
-    return Scale.around(Stream.of(finite(), means, bounds).flatMapToDouble(s -> s), bottom, top, 7);
+    DoubleStream marks = limit.stream().flatMap(value -> DoubleStream.of(0, value));
+    return Scale.around(
+        Stream.of(finite(), means, bounds, marks).flatMapToDouble(s -> s), bottom, top, 7);
+  }
+
+  private void zeroAndLimit(Svg svg, Frame frame, Scale ys, double value) {
+    svg.path(Svg.horizontal(frame.left(), ys.at(0), frame.right())).ink(Ink.LABEL).stroked(1).end();
+    TargetLine.draw(svg, "limit " + unit.text(value), frame, ys.at(value), frame.right());
   }
 
   private Legend legend() {

@@ -86,14 +86,23 @@ public final class SideNames {
     return Optional.ofNullable(result.environment().etcdGitSha()).map("commit "::concat).orElse("");
   }
 
-  /** A variant's letter is its position in the values of {@code --etcd}. */
-  private static String binary(BenchResult result) {
-    return Stream.ofNullable(result.profile().invocation())
-        .flatMap(invocation -> invocation.arguments().stream())
-        .filter(argument -> "--etcd".equals(argument.option()))
-        .flatMap(argument -> Stream.of(Objects.toString(argument.value(), "").split(",")))
-        .skip(result.variant().map(letter -> letter.charAt(0) - 'a').orElse(0))
-        .findFirst()
-        .orElse("");
+  /**
+   * The result's value of {@code --etcd}; empty if it has none. A variant's letter is its position
+   * among several values.
+   */
+  public static String binary(BenchResult result) {
+    List<String> paths =
+        Stream.ofNullable(result.profile().invocation())
+            .flatMap(invocation -> invocation.arguments().stream())
+            .filter(argument -> "--etcd".equals(argument.option()))
+            .flatMap(argument -> Stream.of(Objects.toString(argument.value(), "").split(",")))
+            .toList();
+    int position =
+        result
+            .variant()
+            .filter(name -> paths.size() > 1 && name.matches("[a-z]"))
+            .map(letter -> letter.charAt(0) - 'a')
+            .orElse(0);
+    return position < paths.size() ? paths.get(position) : "";
   }
 }

@@ -61,7 +61,7 @@ public sealed interface Block
           .withRemarks(List.of(reason));
     }
 
-    Answer withRemarks(List<String> more) {
+    public Answer withRemarks(List<String> more) {
       return new Answer(
           tone,
           word,

@@ -27,16 +27,20 @@ final class ExplanationText {
 
   private ExplanationText() {}
 
-  /** Explains the worst test of each cause. */
   static List<Block> summary(GateReport report, Function<GatedRow, String> names) {
+    return sentences(report, names).stream().<Block>map(Block.Prose::new).toList();
+  }
+
+  /** Explains the worst test of each cause. */
+  static List<String> sentences(GateReport report, Function<GatedRow, String> names) {
     Set<GateExplanation.Cause> seen = EnumSet.noneOf(GateExplanation.Cause.class);
-    List<Block> blocks = new ArrayList<>();
+    List<String> sentences = new ArrayList<>();
     for (GateExplanation explanation : report.explanations()) {
       if (informs(explanation) && seen.add(explanation.cause())) {
-        blocks.add(new Block.Prose(names.apply(explanation.row()) + ": " + of(explanation)));
+        sentences.add(names.apply(explanation.row()) + ": " + of(explanation));
       }
     }
-    return blocks;
+    return sentences;
   }
 
   /** Whether it names a change, or rules out the members' times. */

@@ -46,6 +46,11 @@ public record GateAnswer(GateReport report, Targets targets, boolean failOnIncon
     };
   }
 
+  /** Whether the result fails, or is suspicious. */
+  public boolean alarms() {
+    return outcome() == Outcome.FAILED || Suspicion.of(report).isPresent();
+  }
+
   /**
    * Whether everything was checked, and only precision is lacking. Separate results vary by more
    * than the tolerance, so nearly every unchanged night is like this. A pair has no such excuse.

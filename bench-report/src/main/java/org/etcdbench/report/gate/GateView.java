@@ -4,16 +4,23 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.util.Units;
+import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.doc.Block;
 import org.etcdbench.report.doc.Document;
 import org.etcdbench.report.doc.Section;
 import org.etcdbench.report.doc.Table;
 import org.etcdbench.report.doc.Table.Head;
 import org.etcdbench.report.doc.Tone;
+import org.etcdbench.report.trend.LatestDecision;
 import org.etcdbench.report.util.Texts;
 import org.etcdbench.report.view.TargetNotes;
 
@@ -58,19 +65,116 @@ public final class GateView {
 
   private GateView() {}
 
-  /** Builds the document. A result that fails the job is never described as normal. */
+  /** Builds the document with the labels of the tests, which {@code --rows} matches. */
   public static Document of(GateAnswer answer) {
+    return document(
+        answer, List.of(), GatedRow::label, maxTests -> checks(answer, GatedRow::label, maxTests));
+  }
+
+  /** Builds the document with the builds, and with names for people in its summary. */
+  public static Document of(GateAnswer answer, GatedResults results) {
+    return document(
+        answer,
+        results.builds(answer.report()),
+        results::name,
+        maxTests -> checks(answer, results, maxTests));
+  }
+
+  /** The same verdict, build, cause and failed checks, for the page of a trend. */
+  public static LatestDecision forTrend(GateAnswer answer, GatedResults results) {
+    GateReport report = answer.report();
+    Block.Fact verdict = verdict(answer);
+    List<String> sentences = new ArrayList<>(List.of(RowWords.capitalized(verdict.value())));
+    sentences.add(buildSentence(results.build(report)));
+    sentences.addAll(ExplanationText.sentences(report, results::name));
+    sentences.removeIf(String::isEmpty);
+    Tone tone =
+        switch (answer.outcome()) {
+          case PASSED -> Tone.GOOD;
+          case UNDECIDED -> Tone.WARN;
+          case FAILED -> Tone.BAD;
+        };
+    List<Block> evidence = new ArrayList<>();
+    if (answer.outcome() == GateAnswer.Outcome.FAILED) {
+      evidence.addAll(targets(answer));
+      evidence.addAll(checks(answer, results, Integer.MAX_VALUE));
+    }
+    return new LatestDecision(
+        report.result(),
+        Block.Answer.of(tone, verdict.name(), sentences, decidedBy(report.result())),
+        evidence,
+        report.figures().stream()
+            .filter(figure -> figure.verdict() == GateVerdict.REGRESSION)
+            .map(GatedFigure::candidate)
+            .map(
+                one ->
+                    LatestDecision.Regression.of(
+                        results.row(one.row()).scenario(), one.difference().metric()))
+            .collect(Collectors.toSet()));
+  }
+
+  /** Why the newest result of a trend cannot pass. */
+  public static LatestDecision forTrend(GateRefusal refusal, BenchResult result) {
+    List<String> sentences =
+        Stream.of(RowWords.sentence(refusal.what()), buildSentence(GatedResults.identity(result)))
+            .filter(text -> !text.isEmpty())
+            .toList();
+    return new LatestDecision(
+        result.id(),
+        Block.Answer.of(Tone.BAD, word(refusal), sentences, decidedBy(result.id())),
+        List.of(new Block.Items(refusal.reasons())),
+        Set.of());
+  }
+
+  private static String buildSentence(String build) {
+    return build.isEmpty() ? "" : "Build: " + build + ".";
+  }
+
+  private static String decidedBy(String result) {
+    return "This is the decision of gate on " + result + ", with its default options.";
+  }
+
+  /** A result that fails the job is never described as normal. */
+  private static Optional<NormalResult> accepted(GateAnswer answer) {
+    return NormalResult.of(answer.report())
+        .filter(any -> answer.outcome() == GateAnswer.Outcome.PASSED);
+  }
+
+  private static Block.Fact verdict(GateAnswer answer) {
+    return accepted(answer)
+        .map(NormalResult::verdict)
+        .orElseGet(() -> GateSentences.verdict(answer));
+  }
+
+  private static List<Block> checks(GateAnswer answer, GatedResults results, int maxTests) {
+    return results
+        .sideBySide(answer)
+        .map(SideBySideView::checks)
+        .orElseGet(() -> checks(answer, results::name, maxTests));
+  }
+
+  private static List<Block> checks(
+      GateAnswer answer, Function<GatedRow, String> names, int maxTests) {
+    return accepted(answer)
+        .map(normal -> normal.table(maxTests, names))
+        .orElseGet(() -> problems(answer.report(), names, maxTests));
+  }
+
+  /**
+   * Builds the document.
+   *
+   * @param checks gives the summary's table for at most this many tests
+   */
+  private static Document document(
+      GateAnswer answer,
+      List<Block.Fact> builds,
+      Function<GatedRow, String> names,
+      IntFunction<List<Block>> checks) {
     GateReport report = answer.report();
     Optional<NormalResult> normal = NormalResult.of(report);
-    Optional<NormalResult> accepted =
-        normal.filter(any -> answer.outcome() == GateAnswer.Outcome.PASSED);
+    Optional<NormalResult> accepted = accepted(answer);
     List<Block> blocks = new ArrayList<>();
-    blocks.add(
-        new Block.Facts(
-            List.of(
-                accepted
-                    .map(NormalResult::verdict)
-                    .orElseGet(() -> GateSentences.verdict(answer)))));
+    blocks.add(new Block.Facts(List.of(verdict(answer))));
     blocks.addAll(targets(answer));
     accepted
         .map(NormalResult::limiting)
@@ -79,18 +183,16 @@ public final class GateView {
         .map(UsualRanges::sentence)
         .map(Block.Prose::new)
         .ifPresent(blocks::add);
+    blocks.add(new Block.Facts(builds));
     blocks.add(new Block.Prose(GateSentences.compared(report)));
     blocks.add(new Block.Prose(accepted.isPresent() ? "" : GateSentences.detectable(report)));
     blocks.add(
         new Block.Fitted(
-            List.of(table(tests(report, check -> true), ALL_COLUMNS)),
+            List.of(table(tests(report, GatedRow::label, check -> true), ALL_COLUMNS)),
             MAX_SUMMARY_TESTS,
-            variant ->
-                accepted
-                    .map(result -> result.table(MAX_SUMMARY_TESTS - variant))
-                    .orElseGet(() -> problems(report, MAX_SUMMARY_TESTS - variant))));
+            variant -> checks.apply(MAX_SUMMARY_TESTS - variant)));
     normal.map(NormalResult::tolerances).ifPresent(blocks::addAll);
-    blocks.addAll(ExplanationText.summary(report, GatedRow::label));
+    blocks.addAll(ExplanationText.summary(report, names));
     GateSentences.actions(report).forEach(action -> blocks.add(new Block.Prose(action)));
     blocks.add(new Block.Prose(GateSentences.moreRuns(report)));
     return Document.of("", blocks).plus(() -> sections(report));
@@ -132,12 +234,14 @@ public final class GateView {
   }
 
   public static Document of(GateRefusal refusal) {
-    String word =
-        refusal.kind() == GateRefusal.Kind.TARGET_MISSED
-            ? GateSentences.TARGET_MISSED
-            : "NOT DECIDED";
-    Block verdict = new Block.Facts(List.of(new Block.Fact(word, refusal.what())));
+    Block verdict = new Block.Facts(List.of(new Block.Fact(word(refusal), refusal.what())));
     return Document.of("", List.of(verdict, new Block.Items(refusal.reasons())));
+  }
+
+  private static String word(GateRefusal refusal) {
+    return refusal.kind() == GateRefusal.Kind.TARGET_MISSED
+        ? GateSentences.TARGET_MISSED
+        : "NOT DECIDED";
   }
 
   /** The title that distinguishes a gate's section in a CI job summary. */
@@ -147,12 +251,13 @@ public final class GateView {
 
   /** A short table of the failed checks, or else of the inconclusive ones; empty if all passed. */
   public static List<Block> problems(GateReport report) {
-    return problems(report, MAX_SUMMARY_TESTS);
+    return problems(report, GatedRow::label, MAX_SUMMARY_TESTS);
   }
 
-  private static List<Block> problems(GateReport report, int maxTests) {
+  private static List<Block> problems(
+      GateReport report, Function<GatedRow, String> names, int maxTests) {
     boolean failed = report.verdict() == GateVerdict.REGRESSION;
-    List<Test> tests = tests(report, failed ? Check::failed : Check::inconclusive);
+    List<Test> tests = tests(report, names, failed ? Check::failed : Check::inconclusive);
     if (tests.isEmpty()) {
       return List.of();
     }
@@ -169,7 +274,22 @@ public final class GateView {
                     : "")));
   }
 
-  private static List<Test> tests(GateReport report, Predicate<Check> shown) {
+  /** A table of the tests with too many errors; empty if there are none. */
+  static List<Block> failedErrorRates(GateReport report, Function<GatedRow, String> names) {
+    List<Test> tests =
+        report.errors().stream()
+            .filter(errors -> errors.verdict() == GateVerdict.REGRESSION)
+            .map(errors -> new Test(names.apply(errors.row()), List.of(errorRate(errors))))
+            .toList();
+    return tests.isEmpty() ? List.of() : List.of(table(tests, FAILURE_COLUMNS));
+  }
+
+  private static Check errorRate(GatedErrors errors) {
+    return new Check(errors.verdict(), GateCells.errorRow(errors), false);
+  }
+
+  private static List<Test> tests(
+      GateReport report, Function<GatedRow, String> names, Predicate<Check> shown) {
     GateCells cells = new GateCells(report);
     List<Test> tests = new ArrayList<>();
     for (GatedErrors errors : report.errors()) {
@@ -179,10 +299,11 @@ public final class GateView {
               .map(
                   figure ->
                       new Check(figure.verdict(), cells.row(figure), !cells.isQuotient(figure)));
-      Check errorRate = new Check(errors.verdict(), GateCells.errorRow(errors), false);
-      List<Check> checks = Stream.concat(metrics, Stream.of(errorRate)).filter(shown).toList();
+
+      List<Check> checks =
+          Stream.concat(metrics, Stream.of(errorRate(errors))).filter(shown).toList();
       if (!checks.isEmpty()) {
-        tests.add(new Test(errors.row().label(), checks));
+        tests.add(new Test(names.apply(errors.row()), checks));
       }
     }
     return tests;

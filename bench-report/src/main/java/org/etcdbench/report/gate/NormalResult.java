@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.core.util.Words;
@@ -66,13 +67,13 @@ record NormalResult(GateReport report, GatedFigure limiting) {
   }
 
   /** The limiting figure, and then the inconclusive ones of at most this many tests. */
-  List<Block> table(int maxTests) {
+  List<Block> table(int maxTests, Function<GatedRow, String> names) {
     Stream<GatedFigure> inconclusive =
         report.figures().stream().filter(figure -> figure.verdict() == GateVerdict.INCONCLUSIVE);
     List<Table.Body> tests =
         Table.bodies(
             Stream.concat(Stream.of(limiting), inconclusive).distinct().toList(),
-            figure -> figure.candidate().row().label(),
+            figure -> names.apply(figure.candidate().row()),
             figure ->
                 Table.Line.of(
                     "  " + GateCells.name(figure),

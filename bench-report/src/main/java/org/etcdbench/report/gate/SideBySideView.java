@@ -11,7 +11,6 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.util.Units;
-import org.etcdbench.report.compare.RowLabels;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.doc.Block;
 import org.etcdbench.report.doc.Document;
@@ -34,6 +33,10 @@ import org.etcdbench.report.util.ChangeFormat;
  */
 public record SideBySideView(List<String> names, List<BenchResult> results, GateAnswer answer) {
 
+  /** The metrics that a pair is checked for by default, which have headings of their own. */
+  private static final List<Metric> SUMMARIZED =
+      List.of(Metrics.CPU, Metrics.LATENCY_P50, Metrics.MEMORY_RESIDENT);
+
   /** The document has no title, so that the decision comes first. */
   public Document document() {
     GateReport decision = answer.report();
@@ -41,18 +44,24 @@ public record SideBySideView(List<String> names, List<BenchResult> results, Gate
     blocks.add(new Block.Prose(GateSentences.decision(answer)));
     blocks.addAll(GateView.targets(answer));
     blocks.add(new Block.Group(title(), List.of(table())));
-    if (decision.verdict() != GateVerdict.REGRESSION) {
-      blocks.add(new Block.Prose(legend()));
-    }
+    blocks.addAll(notes());
     blocks.addAll(ExplanationText.summary(decision, this::name));
-    if (decision.rows(GateVerdict.REGRESSION) > 0) {
-      blocks.addAll(GateView.problems(decision));
-    }
     if (decision.verdict() == GateVerdict.INCONCLUSIVE) {
       blocks.add(new Block.Prose(advice()));
     }
     GateSentences.actions(decision).forEach(text -> blocks.add(new Block.Prose(text)));
     return Document.of("", blocks);
+  }
+
+  /** Every check that failed, once, among the others. */
+  List<Block> checks() {
+    return Stream.concat(Stream.of(table()), notes().stream()).toList();
+  }
+
+  private List<Block> notes() {
+    return answer.report().verdict() == GateVerdict.REGRESSION
+        ? GateView.failedErrorRates(answer.report(), this::name)
+        : List.of(new Block.Prose(legend()));
   }
 
   private String title() {
@@ -69,16 +78,16 @@ public record SideBySideView(List<String> names, List<BenchResult> results, Gate
   }
 
   private Table table() {
-    List<GatedFigure> memory = figures(Metrics.MEMORY_RESIDENT);
     List<Table.Body> bodies =
-        Stream.of(
+        new ArrayList<>(
+            List.of(
                 body("CPU time per request", figures(Metrics.CPU)),
                 body("Median latency", figures(Metrics.LATENCY_P50)),
-                body(
-                    "Resident memory, worst of " + Units.count(memory.size(), "test"),
-                    memory.stream().max(severity()).stream().toList()))
-            .filter(body -> !body.lines().isEmpty())
-            .toList();
+                memory()));
+    Metrics.all().stream()
+        .filter(metric -> !SUMMARIZED.contains(metric))
+        .forEach(metric -> bodies.add(body(RowWords.capitalized(metric.title()), figures(metric))));
+    bodies.removeIf(body -> body.lines().isEmpty());
     List<Head> heads =
         List.of(
             Head.text(""),
@@ -88,6 +97,16 @@ public record SideBySideView(List<String> names, List<BenchResult> results, Gate
             Head.figures("detects"),
             Head.text(""));
     return new Table("", "", heads, bodies);
+  }
+
+  /** The worst test stands for all, unless several failed. */
+  private Table.Body memory() {
+    List<GatedFigure> all = figures(Metrics.MEMORY_RESIDENT);
+    List<GatedFigure> failed =
+        all.stream().filter(figure -> figure.verdict() == GateVerdict.REGRESSION).toList();
+    return body(
+        "Resident memory, worst of " + Units.count(all.size(), "test"),
+        failed.size() > 1 ? failed : all.stream().max(severity()).stream().toList());
   }
 
   private static Comparator<GatedFigure> severity() {
@@ -157,13 +176,7 @@ public record SideBySideView(List<String> names, List<BenchResult> results, Gate
   }
 
   private String name(GatedRow gated) {
-    List<ScenarioResult> rows = results.get(1).scenarios();
-    ScenarioResult row =
-        rows.stream()
-            .filter(one -> RowLabels.ofAllKeys().of(one).equals(gated.lasting()))
-            .findFirst()
-            .orElseThrow();
-    return name(row, rows);
+    return new GatedResults(results.get(0), results.get(1)).name(gated);
   }
 
   /**
@@ -184,7 +197,7 @@ public record SideBySideView(List<String> names, List<BenchResult> results, Gate
   }
 
   private String advice() {
-    return "An inconclusive interval includes its limit. For a narrower one, use "
+    return "Inconclusive: a loss above the limit is neither shown nor ruled out. For a decision, use "
         + results
             .get(1)
             .profile()

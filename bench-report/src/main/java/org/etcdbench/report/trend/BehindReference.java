@@ -2,6 +2,7 @@ package org.etcdbench.report.trend;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.report.metric.DefaultTolerances;
 import org.etcdbench.report.metric.Metric;
@@ -28,6 +29,16 @@ final class BehindReference {
     return Groups.by(paired, series -> latest(series).resultId()).entrySet().stream()
         .flatMap(pair -> behind(pair.getValue(), sideBySide(trend, pair.getKey())).stream())
         .toList();
+  }
+
+  /** The worst ratio to the reference that passes; empty for a series without pairs. */
+  static OptionalDouble limit(Trend trend, TrendSeries series) {
+    if (!series.paired() || series.points().isEmpty()) {
+      return OptionalDouble.empty();
+    }
+    double factor = 1 + tolerance(series, sideBySide(trend, latest(series).resultId()));
+    return OptionalDouble.of(
+        series.metric().better() == Metric.Better.HIGHER ? 1 / factor : factor);
   }
 
   private static Optional<SideBySide> sideBySide(Trend trend, String resultId) {

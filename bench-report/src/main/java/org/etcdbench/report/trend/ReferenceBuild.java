@@ -52,16 +52,19 @@ public record ReferenceBuild(
 
   /** Such as {@code etcd 3.5.16 (commit f20bbad)}. */
   public String label() {
-    Optional<String> detail =
-        gitSha
-            .map(sha -> "commit " + sha)
-            .or(
-                () ->
-                    sha256.map(
-                        sum ->
-                            "SHA-256 "
-                                + sum.substring(0, Math.min(sum.length(), SHOWN_CHECKSUM_DIGITS))))
-            .or(() -> path);
+    Optional<String> detail = revision(gitSha, sha256).or(() -> path);
     return "etcd " + version + detail.map(text -> " (" + text + ")").orElse("");
+  }
+
+  /** Names a binary by its commit, or else by its checksum. */
+  public static Optional<String> revision(Optional<String> gitSha, Optional<String> sha256) {
+    return gitSha
+        .map(sha -> "commit " + sha)
+        .or(
+            () ->
+                sha256.map(
+                    sum ->
+                        "SHA-256 "
+                            + sum.substring(0, Math.min(sum.length(), SHOWN_CHECKSUM_DIGITS))));
   }
 }

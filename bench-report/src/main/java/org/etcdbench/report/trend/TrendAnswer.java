@@ -120,20 +120,20 @@ record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
           TrendChange.POINTS_TO_CONFIRM
               - parts.stream().mapToInt(TrendFinding::pointsAfter).min().orElseThrow();
       String more = Units.count(missing, "more result");
-      return what + " may be " + how + by + " " + more + " needed to confirm." + began(parts);
+      return what + " may be " + how + by + " " + more + " needed to confirm. " + began(parts);
     }
     String still =
         first.badge() == Badge.NOT_RECOVERED ? ", but not back to their earlier best" : "";
-    return what + " are " + how + still + by + began(parts) + events(parts);
+    return what + " are " + how + still + by + " " + began(parts) + events(parts);
   }
 
-  private static String began(List<TrendFinding> parts) {
-    return " "
-        + WindowText.sentence(
-            parts.stream()
-                .map(part -> part.series().window(part.index()))
-                .reduce(ChangeWindow::within)
-                .orElseThrow());
+  /** The sentence that says when the change began. */
+  static String began(List<TrendFinding> parts) {
+    return WindowText.sentence(
+        parts.stream()
+            .map(part -> part.series().window(part.index()))
+            .reduce(ChangeWindow::within)
+            .orElseThrow());
   }
 
   /** Names the changed tests, such as {@code all writes} or {@code 2 of 7 tests}. */

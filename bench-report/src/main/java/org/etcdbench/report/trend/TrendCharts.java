@@ -18,12 +18,16 @@ import org.etcdbench.report.trend.TrendChange.Meaning;
 final class TrendCharts {
   private TrendCharts() {}
 
-  static TrendChart of(TrendSeries series) {
-    return chart(series.metric().name(), series, changes(series));
+  static TrendChart of(Trend trend, TrendSeries series) {
+    return chart(trend, series.metric().name(), series, changes(series));
   }
 
-  /** The chart of a finding's metric, which marks it even if only the latest result shows it. */
-  static Figure figure(TrendFinding finding, String test) {
+  /**
+   * The chart of a finding's metric, which marks it even if only the latest result shows it.
+   *
+   * @param confirmed whether the gate found the same loss, which then is not in doubt
+   */
+  static Figure figure(Trend trend, TrendFinding finding, String test, boolean confirmed) {
     TrendSeries series = finding.series();
     List<TrendChart.Change> changes = new ArrayList<>(changes(series));
     if (finding.badge() != TrendAnswer.Badge.BEHIND) {
@@ -31,11 +35,13 @@ final class TrendCharts {
       changes.add(
           new TrendChart.Change(
               finding.index(),
-              FindingTable.change(finding).text(),
+              confirmed
+                  ? Units.signedPercent(finding.changePct(), finding.decimals())
+                  : FindingTable.change(finding).text(),
               finding.worse() ? Call.WORSE : Call.BETTER));
     }
     return new Figure(
-        chart(MetricNames.of(series.metric()), series, changes),
+        chart(trend, MetricNames.of(series.metric()), series, changes),
         "trend-headline",
         RowWords.capitalized(test));
   }
@@ -46,7 +52,7 @@ final class TrendCharts {
   }
 
   private static TrendChart chart(
-      String metric, TrendSeries series, List<TrendChart.Change> changes) {
+      Trend trend, String metric, TrendSeries series, List<TrendChart.Change> changes) {
     Set<Integer> spikes =
         series.spikes().stream().map(TrendSpike::index).collect(Collectors.toSet());
     List<TrendChart.Score> scores = new ArrayList<>();
@@ -67,7 +73,10 @@ final class TrendCharts {
         scores,
         segments(series),
         changes,
-        series.referenceChanges());
+        series.referenceChanges(),
+        BehindReference.limit(trend, series).stream()
+            .map(ratio -> scaled(series, ratio))
+            .findFirst());
   }
 
   private static List<TrendChart.Segment> segments(TrendSeries series) {

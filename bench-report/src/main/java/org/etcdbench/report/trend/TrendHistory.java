@@ -69,7 +69,9 @@ final class TrendHistory {
     List<Figure> figures =
         test.stream()
             .map(
-                one -> Figure.of(TrendCharts.of(one), "trend-" + (trend.series().indexOf(one) + 1)))
+                one ->
+                    Figure.of(
+                        TrendCharts.of(trend, one), "trend-" + (trend.series().indexOf(one) + 1)))
             .toList();
     return List.of(
         new Block.Prose(test.get(0).bed().label() + "."),

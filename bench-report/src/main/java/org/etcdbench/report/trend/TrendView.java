@@ -2,8 +2,11 @@ package org.etcdbench.report.trend;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.report.doc.Block;
 import org.etcdbench.report.doc.Document;
@@ -30,22 +33,42 @@ public final class TrendView {
   private static final int MAX_SKIPPED_NAMES = 4;
 
   private final TrendAnswer answer;
-  private final String headline;
+  private final Trend trend;
+
+  /** The findings behind each remark; empty if nothing changed. */
+  private final List<List<TrendFinding>> groups;
 
   /** In the order of the remarks. */
   private final List<TrendFinding> findings;
 
-  private TrendView(Trend trend, TrendAnswer answer, String headline) {
-    this.answer = answer;
-    this.headline = headline;
-    this.findings =
-        TrendFinding.grouped(trend, answer.rows()).stream().flatMap(List::stream).toList();
+  private TrendView(Trend trend) {
+    this.answer = TrendAnswer.of(trend);
+    this.trend = trend;
+    this.groups = TrendFinding.grouped(trend, answer.rows());
+    this.findings = groups.stream().flatMap(List::stream).toList();
   }
 
   /** Builds the document, and names the results that could not be used, oldest first. */
   public static Document of(Trend trend, List<String> skipped) {
-    String headline = TrendAnswer.of(trend).remarks().get(0).text();
-    return of(trend, headline, Texts.join(" ", basis(trend), skipped(skipped)));
+    return of(trend, skipped, Optional.empty());
+  }
+
+  /** Like {@link #of(Trend, List)}, with a page that begins with the decision, if there is one. */
+  public static Document of(Trend trend, List<String> skipped, Optional<LatestDecision> latest) {
+    TrendView view = new TrendView(trend);
+    Block full =
+        new Block.Graphic(
+            () -> latest.map(view::firstScreen).orElseGet(view::firstScreen),
+            view.remarks(view.answer.remarks().size()));
+    List<Block.Fact> facts = new ArrayList<>(TrendReferences.current(trend));
+    facts.add(new Block.Fact("Based on", Texts.join(" ", basis(trend), skipped(skipped))));
+    List<Block> summary =
+        List.of(
+            new Block.Fitted(List.of(full), SUMMARY_ROWS + 1, view::brief), new Block.Facts(facts));
+    return Document.of("", summary)
+        .plus(
+            () ->
+                List.of(TrendChanges.of(trend, view.answer), TrendHistory.of(trend, view.answer)));
   }
 
   private static String skipped(List<String> names) {
@@ -71,34 +94,19 @@ public final class TrendView {
     return "Trend of " + counted(trend);
   }
 
-  /** Builds the document with a custom headline and description of the data. */
-  public static Document of(Trend trend, String headline, String basis) {
-    TrendAnswer answer = TrendAnswer.of(trend);
-    TrendView view = new TrendView(trend, answer, headline);
-    Block full = new Block.Graphic(view::firstScreen, view.remarks(answer.remarks().size()));
-    List<Block.Fact> facts = new ArrayList<>(TrendReferences.current(trend));
-    facts.add(new Block.Fact("Based on", basis));
-    List<Block> summary =
-        List.of(
-            new Block.Fitted(List.of(full), SUMMARY_ROWS + 1, view::brief), new Block.Facts(facts));
-    return Document.of("", summary)
-        .plus(() -> List.of(TrendChanges.of(trend, answer), TrendHistory.of(trend, answer)));
-  }
-
   private List<Block> remarks(int limit) {
     List<Remark> remarks = answer.remarks();
-    List<Block.Note> notes =
-        remarks.stream()
-            .limit(limit)
-            .skip(1)
-            .map(one -> new Block.Note(tone(one.badge()), one.badge().word(), "", one.text(), ""))
-            .toList();
+    List<Block.Note> notes = remarks.stream().limit(limit).skip(1).map(TrendView::note).toList();
     TrendAnswer.Badge status = remarks.get(0).badge();
     int omitted = remarks.size() - limit;
     return List.of(
-        Block.Answer.of(tone(status), status.word(), List.of(headline), ""),
+        Block.Answer.of(tone(status), status.word(), List.of(remarks.get(0).text()), ""),
         new Block.Notes(notes),
         new Block.Prose(omitted > 0 ? Block.Fitted.omitted(omitted, "change") : ""));
+  }
+
+  private static Block.Note note(Remark remark) {
+    return new Block.Note(tone(remark.badge()), remark.badge().word(), "", remark.text(), "");
   }
 
   private static Tone tone(TrendAnswer.Badge badge) {
@@ -123,10 +131,43 @@ public final class TrendView {
   private List<Block> firstScreen() {
     List<Block> blocks = new ArrayList<>(remarks(PAGE_REMARKS));
     if (!findings.isEmpty()) {
-      TrendFinding first = findings.get(0);
-      blocks.add(
-          1, new Block.Plots(List.of(TrendCharts.figure(first, answer.nameOf(first.series())))));
+      blocks.add(1, chart(findings.get(0), false));
     }
+    blocks.addAll(overview());
+    return blocks;
+  }
+
+  /** Of the trend's own remarks, keeps those that add to the decision. */
+  private List<Block> firstScreen(LatestDecision latest) {
+    List<String> began =
+        groups.stream()
+            .filter(
+                group -> group.get(0).badge() == TrendAnswer.Badge.WAIT && latest.replaces(group))
+            .limit(1)
+            .map(TrendAnswer::began)
+            .toList();
+    List<Block> blocks = new ArrayList<>(List.of(latest.answer().withRemarks(began)));
+    findings.stream()
+        .min(Comparator.comparing(finding -> !latest.confirms(finding)))
+        .ifPresent(finding -> blocks.add(chart(finding, latest.confirms(finding))));
+    List<Block.Note> notes =
+        IntStream.range(0, groups.size())
+            .filter(i -> !latest.replaces(groups.get(i)))
+            .mapToObj(i -> note(answer.remarks().get(i)))
+            .limit(PAGE_REMARKS)
+            .toList();
+    blocks.add(new Block.Notes(notes));
+    blocks.addAll(latest.evidence().isEmpty() ? overview() : latest.evidence());
+    return blocks;
+  }
+
+  private Block chart(TrendFinding finding, boolean confirmed) {
+    String test = answer.nameOf(finding.series());
+    return new Block.Plots(List.of(TrendCharts.figure(trend, finding, test, confirmed)));
+  }
+
+  private List<Block> overview() {
+    List<Block> blocks = new ArrayList<>();
     // the chart takes half of a printed page
     List<TrendRow> shown =
         answer.rows().stream().limit(findings.isEmpty() ? PAGE_ROWS : PAGE_ROWS / 2).toList();
@@ -140,7 +181,7 @@ public final class TrendView {
   }
 
   /** Describes the analyzed results, the thresholds and the excluded data. */
-  public static String basis(Trend trend) {
+  static String basis(Trend trend) {
     List<String> days =
         trend.results().stream().map(result -> TrendHistory.day(result.startedAt())).toList();
     TreeSet<String> profiles = new TreeSet<>();

@@ -157,6 +157,15 @@ final class SummaryLabels {
         && known.stream().allMatch(one -> one.printedAsNumber() && !one.significant());
   }
 
+  /** The title of a table of measurements that {@link #decidesNothing}. */
+  static String undecidedTitle(Summary summary) {
+    return "Measured on this machine (all marked "
+        + ChangeFormat.MARK
+        + ": "
+        + runs(summary)
+        + " cannot rule out noise)";
+  }
+
   /** Takes the place of a table of measurements that {@link #decidesNothing}. */
   static String undecidedTable(Summary summary) {
     return "The full report (--full) has the figures measured on this machine, where "

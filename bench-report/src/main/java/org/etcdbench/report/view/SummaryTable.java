@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -64,17 +65,20 @@ final class SummaryTable {
   }
 
   /**
-   * The table of the default summary. Beside an estimate, one that decides nothing would only seem
-   * to contradict it, so it is left out unless it shows which test is invalid.
+   * The table of the default summary. Beside an estimate that decides something, a table that
+   * decides nothing would only seem to contradict it. It is left out, unless a test is invalid.
    */
   List<Block> brief() {
+    Optional<EstimateTable> estimates = EstimateTable.of(summary);
+    if (estimates.isEmpty() || !SummaryLabels.decidesNothing(changes)) {
+      return blocks(SummaryLabels.contrastingTitle(summary));
+    }
     boolean dispensable =
-        EstimateTable.of(summary).isPresent()
-            && SummaryLabels.decidesNothing(changes)
+        estimates.get().estimates().stream().anyMatch(one -> one.change().significant())
             && !any(test -> !test.figures().stream().allMatch(Figures::usable));
     return dispensable
         ? List.of(new Block.Prose(SummaryLabels.undecidedTable(summary)))
-        : blocks(SummaryLabels.contrastingTitle(summary));
+        : blocks(SummaryLabels.undecidedTitle(summary));
   }
 
   /** The table and its notes. */

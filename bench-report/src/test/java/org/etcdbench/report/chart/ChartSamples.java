@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
@@ -355,7 +356,8 @@ final class ChartSamples {
         List.of(
             new TrendChart.Change(22, "-9.8 % (-10.6 to -9.0)", Call.WORSE),
             new TrendChart.Change(41, "+7.7 % (6.8 to 8.5)", Call.BETTER)),
-        List.of());
+        List.of(),
+        OptionalDouble.empty());
   }
 
   static Chart split() {
@@ -405,7 +407,9 @@ final class ChartSamples {
             BarChart.Scaling.TOGETHER));
     charts.put("no-heat", new HeatMap("t", "x", "y", true, List.of(), List.of()));
     charts.put(
-        "no-trend", new TrendChart("t", Unit.MS, List.of(), List.of(), List.of(), List.of()));
+        "no-trend",
+        new TrendChart(
+            "t", Unit.MS, List.of(), List.of(), List.of(), List.of(), OptionalDouble.empty()));
     charts.put(
         "one-score",
         new TrendChart(
@@ -414,7 +418,8 @@ final class ChartSamples {
             List.of(new TrendChart.Score("2026-11-01", 5, true, Optional.empty())),
             List.of(),
             List.of(),
-            List.of()));
+            List.of(),
+            OptionalDouble.empty()));
     charts.put("no-split", new SplitBar("t", Unit.MS, List.of(), null));
     charts.put("zero-split", new SplitBar("t", Unit.MS, List.of(parts("r", 0, 0, 0, 0)), null));
     charts.put("no-time", timeOf(List.of()));

@@ -14,6 +14,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -163,7 +165,8 @@ class ChartsTest {
                     List.of(),
                     List.of(),
                     List.of(new TrendChart.Change(0, "c", Call.WORSE)),
-                    List.of()))
+                    List.of(),
+                    OptionalDouble.empty()))
         .hasMessage("score index must be below 0, got: 0");
   }
 
@@ -183,5 +186,18 @@ class ChartsTest {
     return DocumentBuilderFactory.newInstance()
         .newDocumentBuilder()
         .parse(new ByteArrayInputStream(svg.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  @Test
+  void theAxisOfADifferenceFromAReferenceIncludesZeroAndTheLimit() {
+    List<TrendChart.Score> night =
+        List.of(new TrendChart.Score("2026-11-01", 20, false, Optional.empty()));
+
+    String svg =
+        new TrendChart(
+                "cpu", Unit.PERCENT, night, List.of(), List.of(), List.of(), OptionalDouble.of(4))
+            .svg("t");
+
+    assertThat(svg).contains(">0<", ">limit 4%<");
   }
 }
