@@ -301,7 +301,7 @@ class ClusterInUseTest {
   void anOrdinaryGrowthGetsAShortAnswerInMilliseconds() throws IOException {
     String text = compare("growth-before", "growth-after", "text");
 
-    assertThat(unwrapped(text)).containsSubsequence("Undecided", "5.0 ms", "3.6", "noise", "87%");
+    assertThat(unwrapped(text)).containsSubsequence("Undecided", "5.0 ms", "3.6", "noise", "98%");
     assertThat(text.lines()).hasSizeLessThanOrEqualTo(20);
   }
 

@@ -110,7 +110,7 @@ class HeadlineCommandsTest {
     String printed = CliRun.runBare("report", QUICK.toString()).endsWith(ExitCode.OK).out();
 
     assertThat(DocLines.text(Repo.root().resolve("README.md")))
-        .contains(printed.substring(0, printed.indexOf("\nMeasured on ")));
+        .contains(printed.substring(0, printed.indexOf("\nThe full report ")));
   }
 
   @Test
