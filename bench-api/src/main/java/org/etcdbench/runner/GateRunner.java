@@ -168,10 +168,12 @@ public record GateRunner(
           "not comparable with the baseline (use --ignore-fingerprint to compare anyway)",
           mismatches);
     }
-    return new Answer.Decided(
-        gate.judge(),
-        new GatedResults(baseline.newest(), result),
-        Stream.concat(mismatches.stream(), gate.notes().stream()).distinct().toList());
+    return decided(gate, new GatedResults(baseline.newest(), result));
+  }
+
+  private static Answer decided(ResultGate gate, GatedResults results) {
+    Stream<String> warnings = Stream.concat(gate.mismatches().stream(), gate.notes().stream());
+    return new Answer.Decided(gate.judge(), results, warnings.distinct().toList());
   }
 
   private ResultGate gate(BenchResult result, GateBaseline baseline) {
