@@ -24,6 +24,13 @@ class PredictionTest {
   }
 
   @Test
+  void refusesATargetForOptionsBeforeItMeasures() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> EtcdBench.local(3).options("p50<5ms"))
+        .withMessageContaining("p50<5ms");
+  }
+
+  @Test
   void judgesTargetsByTheWholeInterval() {
     Prediction slow = reference.predict(ScaleOut.to(7).sync(Duration.ofMillis(28))).get(0);
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Preconditions;
 import com.google.common.collect.Streams;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -54,11 +55,10 @@ final class AdviceJson {
    * @throws IllegalArgumentException if it is incomplete
    */
   static Optional<Advice> read(JsonNode root, boolean preliminary) {
-    List<Option> options =
-        Streams.mapWithIndex(
-                Streams.stream(root.path("options")),
-                (node, index) -> option(node, index == 0, preliminary))
-            .toList();
+    List<Option> options = new ArrayList<>();
+    for (JsonNode node : root.path("options")) {
+      options.add(option(node, options.isEmpty(), preliminary));
+    }
     Preconditions.checkArgument(
         options.stream().allMatch(one -> isComplete(one, options.get(0))),
         "the options are incomplete");
