@@ -150,7 +150,7 @@ record SizeConclusion(
 
   /**
    * At a fixed rate, the latency over all members is what clients see, and what a prediction leads
-   * with. It stands for that at the leader, unless only the latter is a loss.
+   * with. If its change is known, it stands for that at the leader, unless only that is a loss.
    */
   private static boolean covers(HeadlineChange overAll, HeadlineChange toLeader) {
     return overAll.scenario().target().equals(Target.ALL)
@@ -159,7 +159,7 @@ record SizeConclusion(
         && overAll.scenario().operation() == toLeader.scenario().operation()
         && overAll.load().equals(toLeader.load())
         && isMeasuredLatency(overAll)
-        && (isStated(overAll) || !isStated(toLeader))
+        && isStated(overAll)
         && (isLoss(overAll) || !isLoss(toLeader) || !isStated(toLeader));
   }
 
