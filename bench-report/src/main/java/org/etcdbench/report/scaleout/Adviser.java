@@ -9,6 +9,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.member.MemberTiming;
+import org.etcdbench.core.result.member.Quorum;
 import org.etcdbench.core.result.member.QuorumText;
 import org.etcdbench.core.result.member.SlowMembers;
 import org.etcdbench.core.scenario.Slo;
@@ -19,7 +20,6 @@ import org.etcdbench.report.scaleout.Advice.Option;
 import org.etcdbench.report.scaleout.Advice.Rank;
 import org.etcdbench.report.scaleout.Candidates.Candidate;
 import org.etcdbench.report.scaleout.Forecast.Range;
-import org.etcdbench.report.util.Texts;
 
 /** Answers {@code predict}: with the outcomes of a plan, or with the options for a slow cluster. */
 public final class Adviser {
@@ -106,15 +106,16 @@ public final class Adviser {
         Optional.of(new Advice(diagnosis(), new Recommendation(options).ranked())));
   }
 
+  /** Who waits follows from the members alone, however much else delays the writes. */
   private String diagnosis() {
     QuorumText text = model.test().typicalRun().text(model.test().slow());
-    return text.reason()
-        .orElseGet(
-            () ->
-                Texts.join(
-                    " ",
-                    text.evidence(),
-                    "The quorum does not wait for slow members, but their own clients do."));
+    Quorum quorum = text.quorum();
+    if (text.slow().includes(quorum.leader())) {
+      return text.evidence() + " Every write waits for the leader, " + quorum.leader().name() + ".";
+    }
+    return quorum.voters() - text.slow().among(quorum).names().size() < quorum.size()
+        ? text.quorumShortage() + " " + text.evidence()
+        : text.evidence() + " The quorum does not wait for slow members, but their own clients do.";
   }
 
   private Option now(Outcome any, Forecast forecast) {

@@ -56,7 +56,8 @@ record ForecastRemarks(BenchResult result, MembershipPlan plan, List<Doubts> tes
         (doubts, test) ->
             doubts
                 .misfit()
-                .filter(any -> test.sizes().stream().anyMatch(size -> size.latencyMs().isPresent()))
+                // the reason for a withheld size has the same figures
+                .filter(any -> test.sizes().stream().allMatch(size -> size.latencyMs().isPresent()))
                 .ifPresent(
                     any -> remarks.add(doubts.comparison() + "; the intervals allow for that.")));
     linkLimits(members)

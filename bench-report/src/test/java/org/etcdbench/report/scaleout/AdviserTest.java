@@ -87,6 +87,12 @@ class AdviserTest {
   }
 
   @Test
+  void saysThatTheQuorumWaitsEvenIfSomethingElseCausesMostOfTheLatency() {
+    assertThat(answer(cluster(100, 1, 1, 10, 10, 10)).advice().orElseThrow().diagnosis())
+        .contains("quorum of 3");
+  }
+
+  @Test
   void predictsGrowthIfNoMemberIsSlow() {
     BenchResult healthy = cluster(2, 1, 1, 1);
 
