@@ -19,6 +19,11 @@ import org.etcdbench.report.summary.Objective;
 record Recommendation(List<Option> options) {
   static final int MIN_MEMBERS = 3;
 
+  /** An option is about as fast as another within the usual errors of the model for writes. */
+  private static final double SIMILAR_FACTOR = 1.25;
+
+  private static final double SIMILAR_MARGIN_MS = 2;
+
   private static final Comparator<Option> FASTEST_FIRST =
       Comparator.comparingDouble(one -> meanMs(one).value());
 
@@ -61,13 +66,16 @@ record Recommendation(List<Option> options) {
         .min(PREFERRED_FIRST);
   }
 
-  /** A difference within the fastest change's own interval is not a reliable one. */
+  /**
+   * The intervals do not decide this, because most of their doubt affects all options alike. A wide
+   * one would make an option that is twice as slow count as equal.
+   */
   private Predicate<Option> aboutAsFastAsBest(List<Option> candidates) {
     double limitMs =
         candidates.stream()
             .filter(this::isFaster)
             .min(FASTEST_FIRST)
-            .map(fastest -> meanMs(fastest).high())
+            .map(fastest -> SIMILAR_FACTOR * meanMs(fastest).value() + SIMILAR_MARGIN_MS)
             .orElse(0.0);
     return one -> isFaster(one) && meanMs(one).value() <= limitMs;
   }

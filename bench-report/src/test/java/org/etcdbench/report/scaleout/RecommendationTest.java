@@ -45,6 +45,7 @@ class RecommendationTest {
     "fewer members if better disks are not enough, 30, 9, 12, 4, , three, none",
     "five if they are about as fast as three, 30, 5, 5.5, 4, , disks, five",
     "nothing if every gain is within the intervals, 5, 4, 4.5, 3.5, , none, none",
+    "not an option that is only within the interval of the best, 90, 20, 29, 20, , disks, three",
     "a slower option that meets the target, 30, 5, 12, 4, mean<20ms, disks, five",
     "no change if the target is met now, 30, 5, 12, 4, mean<50ms, now, none",
     "the only option that meets the target, 30, 5, 12, 4, mean<7ms, three, none",
