@@ -228,7 +228,12 @@ public final class CompareCommand implements Callable<Integer> {
     Document answer =
         SizeChanges.of(comparison, results)
             .map(SizeChangesView::of)
-            .orElseGet(() -> output.document(Summary.of(shown, results), results, paths));
+            .orElseGet(
+                () -> {
+                  Summary summary = Summary.of(shown, results);
+                  return PredictionCheckView.lead(
+                      output.document(summary, results, paths), summary, checks);
+                });
     output.print(answer.afterAnswer(SetupDifferenceView.of(results)));
     printChecks(checks);
     OmissionView omissions = new OmissionView(comparison, results);

@@ -74,6 +74,12 @@ public sealed interface Block
           command);
     }
 
+    /** Makes a sentence the answer. The earlier text follows it directly. */
+    Answer openingWith(String sentence) {
+      List<String> rest = Stream.concat(Stream.of(text), conditions.stream()).toList();
+      return new Answer(tone, word, sentence, rest, figures, evidence, remarks, reason, command);
+    }
+
     public Answer withoutCommand() {
       return new Answer(tone, word, text, conditions, figures, evidence, remarks, reason, "");
     }

@@ -41,6 +41,11 @@ public record Document(
     return withAnswer(answer -> answer.withRemarks(more));
   }
 
+  /** Puts a sentence before the text of the answer. */
+  public Document openingWith(String sentence) {
+    return withAnswer(answer -> answer.openingWith(sentence));
+  }
+
   /** Makes a block the first evidence of the answer. */
   public Document leadingWith(Block evidence) {
     return withAnswer(answer -> answer.leadingWith(evidence));

@@ -88,7 +88,7 @@ public final class ComparisonView {
     Document first = ofChanges.orElseGet(() -> SummaryView.withCharts(summary, shown));
     List<Block> blocks =
         new ArrayList<>(
-            first
+            PredictionCheckView.lead(first, summary, checks)
                 .withoutCommand()
                 .withRemarks(PredictionCheckView.verdicts(checks))
                 .afterAnswer(SetupDifferenceView.of(results))

@@ -136,8 +136,7 @@ record Doubts(WriteModel model, double takenShare) {
                 : ", so it does not describe this test."));
   }
 
-  /** The model's latency beside the measured one, without a final period. */
-  String comparison() {
+  private String comparison() {
     return "The model gives "
         + Units.time(model.modelMs())
         + " for "

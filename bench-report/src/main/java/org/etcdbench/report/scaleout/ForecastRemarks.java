@@ -11,6 +11,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.member.QuorumText;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.core.util.Words;
 import org.etcdbench.report.compare.OtherWrites;
@@ -56,10 +57,9 @@ record ForecastRemarks(BenchResult result, MembershipPlan plan, List<Doubts> tes
         (doubts, test) ->
             doubts
                 .misfit()
-                // the reason for a withheld size has the same figures
+                // the reason for a withheld size states the misfit
                 .filter(any -> test.sizes().stream().allMatch(size -> size.latencyMs().isPresent()))
-                .ifPresent(
-                    any -> remarks.add(doubts.comparison() + "; the intervals allow for that.")));
+                .ifPresent(any -> remarks.add(misfit(doubts.model()))));
     linkLimits(members)
         .or(() -> linkDemand(predicted, Collections.max(members)))
         .ifPresent(remarks::add);
@@ -71,6 +71,12 @@ record ForecastRemarks(BenchResult result, MembershipPlan plan, List<Doubts> tes
     steal().ifPresent(remarks::add);
     otherProcesses().ifPresent(remarks::add);
     return remarks;
+  }
+
+  private static String misfit(WriteModel model) {
+    return "The model misses the measured mean by "
+        + QuorumText.ms(Math.abs(model.measuredMs() - model.modelMs()))
+        + "; the intervals allow for that.";
   }
 
   private Optional<String> otherProcesses() {
@@ -85,7 +91,7 @@ record ForecastRemarks(BenchResult result, MembershipPlan plan, List<Doubts> tes
             share ->
                 "Other processes used "
                     + Math.round(Units.PERCENT * share)
-                    + "% of the CPU, so the intervals also cover an idle machine.");
+                    + "% of the CPU; the intervals allow for that.");
   }
 
   private Optional<String> steal() {

@@ -20,7 +20,9 @@ import org.etcdbench.report.doc.Document;
 import org.etcdbench.report.doc.Section;
 import org.etcdbench.report.doc.Table;
 import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.quorum.ClientFigure;
 import org.etcdbench.report.quorum.MeasuredClients;
+import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.Trouble;
 import org.etcdbench.report.util.Groups;
 import org.etcdbench.report.util.Texts;
@@ -39,6 +41,36 @@ public final class PredictionCheckView {
         new ArrayList<>(List.of(new Block.Prose(String.join(" ", verdicts(checks)))));
     blocks.addAll(evidence(checks));
     return Document.of(title(checks), blocks);
+  }
+
+  /**
+   * Opens the answer of a comparison with the figure that its prediction led with, unless it has a
+   * conclusion. A comparison of two sizes has one, but a gain at the same size has only a heading.
+   */
+  public static Document lead(Document answer, Summary summary, List<PredictionCheck> checks) {
+    return checks.stream()
+        .filter(check -> summary.headline().conclusion().isEmpty() && check.troubled().isEmpty())
+        .flatMap(check -> outcome(check).stream())
+        .findFirst()
+        .map(answer::openingWith)
+        .orElse(answer);
+  }
+
+  private static Optional<String> outcome(PredictionCheck check) {
+    String before =
+        check
+            .predicted()
+            .clients()
+            .map(Forecast.Clients::writes)
+            .filter(Forecast.Figure::measured)
+            .map(writes -> " instead of " + QuorumText.ms(writes.currentMs()))
+            .orElse("");
+    return check.clientChecks().stream()
+        .filter(one -> one.figure() == ClientFigure.WRITES)
+        .findFirst()
+        .map(
+            one ->
+                one.figure().subject() + " took " + QuorumText.ms(one.measuredMs()) + before + ".");
   }
 
   /** The figures, for a report whose answer has the {@link #verdicts}. */

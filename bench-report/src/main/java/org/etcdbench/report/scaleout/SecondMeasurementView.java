@@ -74,9 +74,14 @@ public final class SecondMeasurementView {
             "",
             List.of(
                 new Block.Verbatim(
-                    "After the change, measure again, and compare the two results:",
-                    command.text(program) + "\n" + comparison(result, directory, program)),
-                new Block.Prose(String.join(" ", notes)))));
+                    label(notes),
+                    command.text(program) + "\n" + comparison(result, directory, program)))));
+  }
+
+  /** The notes come before the commands, so that they are read before those are run. */
+  private static String label(List<String> notes) {
+    String task = "After the change, measure again, and compare the two results";
+    return notes.isEmpty() ? task + ":" : task + ". " + String.join(" ", notes);
   }
 
   /**
