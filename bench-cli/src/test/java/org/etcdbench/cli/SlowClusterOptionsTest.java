@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Real clusters with mutual TLS. In those of seven members, the syncs of cp-4 to cp-7 were delayed
- * by 9, 14, 14 and 22 ms; in that of five, those of cp-4 and cp-5 by 27 ms.
+ * by 9, 14, 14 and 22 ms; in that of five, those of cp-4 and cp-5 by 27 ms. The results named after
+ * kubeadm have an API server, and show seven members before and after new disks.
  */
 class SlowClusterOptionsTest {
   @TempDir private Path folder;
@@ -119,6 +120,21 @@ class SlowClusterOptionsTest {
         .isBetween(toLeader.path("low").asDouble(), toLeader.path("high").asDouble());
     assertThat(overAll.path("high").asDouble()).isLessThan(beforeMs / 2);
     assertThat(three.path("predicted_latency_p99_ms").isNull()).isTrue();
+  }
+
+  @Test
+  @QuickSystemTest
+  void theCheckOfBetterDisksLeadsWithWritesOverAllMembers() throws IOException {
+    String before = result("kubeadm-slow-disks");
+    CliRun.runBare("predict", before).endsWith(ExitCode.OK);
+    String after = result("kubeadm-equal-disks");
+
+    String text = CliRun.runBare("compare", before, after).endsWith(ExitCode.OK).out();
+    String page = CliRun.runBare("compare", before, after, "-o", "html").out();
+
+    assertThat(text.lines().skip(2).findFirst().orElseThrow())
+        .containsSubsequence("over all members", "16 ms", "60 ms");
+    assertThat(page).containsPattern("class=\"answer\">[^<]*16.ms[^<]*60.ms");
   }
 
   @Test
