@@ -1,6 +1,7 @@
 package org.etcdbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.report.util.ChangeFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,8 +25,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SizeChangesTest {
   private static final String QUICK =
       Repo.root().resolve("results/reference/20270105T195726Z-quick").toString();
+  private static final String SIZES =
+      Repo.root().resolve("results/reference/20270105T195943Z-cluster-size").toString();
   private static final Path HAND_MADE = Repo.root().resolve("docs/examples/hand-made-table.md");
-  private static final String HEADINGS = "members,operation,target,conns,clients,value_size,qps\n";
+  private static final String HEADINGS = "members,operation,target,conns,clients,value_size,qps";
 
   @TempDir Path directory;
 
@@ -40,7 +44,18 @@ class SizeChangesTest {
   }
 
   private Path table(String... rows) throws IOException {
-    return Files.writeString(directory.resolve("table.csv"), HEADINGS + String.join("\n", rows));
+    return csv(HEADINGS, rows);
+  }
+
+  private Path csv(String headings, String... rows) throws IOException {
+    return Files.writeString(
+        directory.resolve("table.csv"), headings + "\n" + String.join("\n", rows));
+  }
+
+  /** A real run of slow-members: writes lose 82% with 1 client, and 49% with 100. */
+  private String slowMembers() throws IOException {
+    return Fixtures.unpack("sizes/slow-members.json", directory.resolve("slow/run.json"))
+        .toString();
   }
 
   private static String compare(String... arguments) {
@@ -64,21 +79,150 @@ class SizeChangesTest {
     JsonNode changes = json(table, QUICK).get("size_changes");
 
     assertThat(changes.valueStream().map(pair -> pair.get("decision").asText()))
-        .containsExactly("worse", "worse", "better");
-    assertThat(changes.at("/0/subject/ratio").asDouble()).isCloseTo(529.0 / 2114, within(0.001));
-    assertThat(changes.at("/0/reference/ratio").asDouble()).isCloseTo(0.84, within(0.005));
-    assertThat(changes.at("/0/reference/basis").asText()).isEqualTo("estimated");
+        .containsExactly("worse", "worse", "worse", "unclear", "better");
+    assertThat(changes.at("/1/subject/ratio").asDouble()).isCloseTo(529.0 / 2114, within(0.001));
+    assertThat(changes.at("/1/reference/ratio").asDouble()).isCloseTo(0.84, within(0.005));
+    assertThat(changes.at("/1/reference/basis").asText()).isEqualTo("estimated");
     assertThat(json(QUICK, table).get("size_changes")).isEqualTo(changes);
     assertThat(json(table, QUICK, "--by", "members").get("size_changes")).isEqualTo(changes);
   }
 
   @Test
-  void theHeadlineAndTheRowsStillCompareTheResults() throws IOException {
+  void noRatioInJsonComparesTheMachines() throws IOException {
     JsonNode json = json(imported(HAND_MADE), QUICK);
 
-    assertThat(json.get("headline").valueStream().map(change -> change.get("value").asText()))
-        .containsOnly("20270105T195726Z-quick");
-    assertThat(json.get("rows").findValuesAsText("valid")).contains("false");
+    assertThat(json.get("compared_by").asText()).isEqualTo("members");
+    assertThat(json.get("headline").findValuesAsText("value")).containsOnly("7");
+    assertThat(json.get("rows").findValuesAsText("to")).containsOnly("3");
+    assertThat(json.get("rows").findValuesAsText("result"))
+        .hasSize(28)
+        .contains("20270105T195726Z-quick");
+    assertThat(json.get("not_compared").findValuesAsText("reason"))
+        .containsExactly("invalid", "invalid");
+  }
+
+  @Test
+  void everyRowOfThreeResultsHasItsConclusionInAnyOrder() throws IOException {
+    String table = imported(HAND_MADE);
+    String slow = slowMembers();
+    JsonNode json = json(table, QUICK, slow);
+
+    assertThat(json.get("size_conclusion").asText()).isEqualTo("slow_members");
+    assertThat(json.get("size_changes").valueStream())
+        .filteredOn(pair -> pair.at("/subject/test").asText().startsWith("Writes"))
+        .extracting(
+            pair -> pair.at("/subject/load").asText(),
+            pair -> pair.get("slow_members").asBoolean(),
+            pair -> pair.get("conclusion").asText())
+        .containsExactly(
+            tuple("1 client", false, "slow_members"),
+            tuple("1 client", true, "slow_members"),
+            tuple("100 clients", false, "more_than_simulated"),
+            tuple("100 clients", true, "more_than_simulated"),
+            tuple("100 clients", false, "not_member_count"));
+    assertThat(json(slow, table, QUICK).get("size_changes")).isEqualTo(json.get("size_changes"));
+  }
+
+  @Test
+  void aSimulationThatMatchesOneRowCouldExplainTheLoss() throws IOException {
+    JsonNode json = json(imported(HAND_MADE), slowMembers());
+
+    assertThat(json.get("size_conclusion").asText()).isEqualTo("slow_members");
+    assertThat(json.at("/size_changes/0/reference/ratio").asDouble())
+        .isCloseTo(0.18, within(0.005));
+    assertThat(json.get("not_compared").findValuesAsText("reason"))
+        .containsExactly(
+            "no_counterpart", "no_counterpart", "no_counterpart", "invalid", "invalid");
+  }
+
+  /** Equal members add 20% to the latency, and the table 300%. */
+  @ParameterizedTest
+  @CsvSource({"qps, 2000, 500, 0.836", "avg latency (ms), 50, 200, 1.196"})
+  void theShareOfTheMemberCountIsTheSameForThroughputAndLatency(
+      String heading, int three, int seven, double ofEqualMembers) throws IOException {
+    String table =
+        imported(
+            csv(
+                "members,operation,target,clients," + heading,
+                "3,put,leader,100," + three,
+                "7,put,leader,100," + seven));
+    JsonNode pair = json(table, QUICK).at("/size_changes/0");
+
+    assertThat(pair.at("/reference/metric")).isEqualTo(pair.at("/subject/metric"));
+    assertThat(pair.at("/reference/ratio").asDouble()).isCloseTo(ofEqualMembers, within(0.005));
+    assertThat(pair.get("share").asDouble()).isCloseTo(0.196 / 3, within(0.002));
+    assertThat(pair.get("share_is_bound").asBoolean()).isFalse();
+  }
+
+  @Test
+  void aLightLoadWithTwoRunsIsUndecidedAndAsksForMore() throws IOException {
+    String table = imported(table("3,put,leader,1,1,256,106", "7,put,leader,1,1,256,24.4"));
+    JsonNode json = json(table, QUICK);
+
+    assertThat(json.get("size_conclusion").asText()).isEqualTo("undecided");
+    assertThat(json.at("/size_changes/0/subject/ratio").asDouble()).isCloseTo(0.23, within(0.001));
+    assertThat(json.at("/size_changes/0/shared_cpus").asBoolean()).isTrue();
+    assertThat(runsIn(compare(table, QUICK))).containsExactly("run quick --runs 5");
+  }
+
+  @Test
+  void anExplainedSmallLossDoesNotDecideALargerOne() throws IOException {
+    String table =
+        imported(
+            table(
+                "3,put,leader,1,1,256,106", "7,put,leader,1,1,256,24.4",
+                "3,put,leader,100,100,256,1000", "7,put,leader,100,100,256,840"));
+    JsonNode json = json(table, QUICK);
+
+    assertThat(json.get("size_changes").findValuesAsText("conclusion"))
+        .containsExactly("undecided", "member_count");
+    assertThat(json.get("size_conclusion").asText()).isEqualTo("undecided");
+  }
+
+  @Test
+  void membersThatQueuedForCpusOnlyBoundTheCostOfTheMemberCount() throws IOException {
+    JsonNode large =
+        json(imported(table("3,put,leader,1,1,256,800", "7,put,leader,1,1,256,40")), SIZES);
+    JsonNode small =
+        json(imported(table("3,put,leader,1,1,256,800", "7,put,leader,1,1,256,500")), SIZES);
+
+    assertThat(large.get("size_conclusion").asText()).isEqualTo("not_member_count");
+    assertThat(large.at("/size_changes/0/share_is_bound").asBoolean()).isTrue();
+    assertThat(large.at("/size_changes/0/share").asDouble())
+        .isCloseTo(
+            (1 / large.at("/size_changes/0/reference/low").asDouble() - 1) / 19, within(1e-6));
+    assertThat(small.get("size_conclusion").asText()).isEqualTo("undecided");
+  }
+
+  @Test
+  void theBaselineIsTheSmallestSizeOfBothResults() throws IOException {
+    JsonNode json =
+        json(
+            imported(
+                table(
+                    "1,put,leader,100,100,256,4000",
+                    "3,put,leader,100,100,256,1000",
+                    "7,put,leader,100,100,256,840")),
+            QUICK);
+
+    assertThat(json.at("/size_changes/0/subject/ratio").asDouble()).isCloseTo(0.84, within(0.001));
+    assertThat(json.get("not_compared").findValuesAsText("reason"))
+        .containsExactly("no_counterpart");
+  }
+
+  @Test
+  void eachNamedVariantOfATableHasTheSameCounterpart() throws IOException {
+    String table =
+        imported(
+            csv(
+                "members,disk,operation,target,clients,qps",
+                "3,ssd,put,leader,100,1000",
+                "7,ssd,put,leader,100,840",
+                "3,hdd,put,leader,100,500",
+                "7,hdd,put,leader,100,100"));
+
+    assertThat(json(table, QUICK).get("size_changes").findValuesAsText("conclusion"))
+        .containsExactly("member_count", "not_member_count");
   }
 
   @ParameterizedTest
@@ -86,7 +230,7 @@ class SizeChangesTest {
   void everyFormatBeginsWithBothChangesAndIsNotInvalid(String option) throws IOException {
     String text = compare(imported(HAND_MADE), QUICK, option).replaceAll("\\s+", " ");
 
-    assertThat(text).containsSubsequence("PRELIMINARY", "75%", "16%", "wal");
+    assertThat(text).containsSubsequence("PRELIMINARY", "75%", "16%");
     assertThat(text.substring(0, text.indexOf("16%"))).doesNotContain("INVALID");
   }
 
@@ -111,37 +255,102 @@ class SizeChangesTest {
   @Test
   void theLargerSizeAsTheBaselineInvertsBothChanges() throws IOException {
     JsonNode pair =
-        json(imported(HAND_MADE), QUICK, "--by", "members", "--base", "7").at("/size_changes/0");
+        json(imported(HAND_MADE), QUICK, "--by", "members", "--base", "7").at("/size_changes/1");
 
     assertThat(pair.at("/subject/ratio").asDouble()).isCloseTo(2114.0 / 529, within(0.01));
     assertThat(pair.at("/reference/ratio").asDouble()).isCloseTo(1 / 0.84, within(0.01));
+    assertThat(pair.get("conclusion").asText()).isEqualTo("not_member_count");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "--output=text",
+        "--output=json",
+        "--output=html",
+        "--full",
+        "--ignore-fingerprint"
+      })
+  void aTableWithOtherSizesIsRefusedWithTheRunThatItNeeds(String option) throws IOException {
+    String otherSizes =
+        imported(table("3,put,leader,100,100,256,1000", "5,put,leader,100,100,256,500"));
+    CliRun run =
+        CliRun.runBare("compare", otherSizes, QUICK, option).endsWith(ExitCode.NOT_COMPARABLE);
+
+    assertThat(run.out()).isEmpty();
+    assertThat(runsIn(run.err())).containsExactly("run quick -p members=3,5");
   }
 
   @Test
-  void resultsWithOtherSizesOrFromTheSameMachinesAreComparedAsTheyAre() throws IOException {
-    String otherSizes =
-        imported(table("3,put,leader,100,100,256,1000", "5,put,leader,100,100,256,500"));
-
-    assertThat(json(otherSizes, QUICK).has("size_changes")).isFalse();
-    assertThat(json(imported(HAND_MADE), imported(HAND_MADE)).has("size_changes")).isFalse();
+  void resultsThatMayBeFromTheSameMachinesAreComparedByTheirFigures() throws IOException {
+    assertThat(json(imported(HAND_MADE), imported(HAND_MADE)).get("compared_by").asText())
+        .isEqualTo("result");
     assertThat(json(QUICK, QUICK).has("size_changes")).isFalse();
   }
 
-  @Test
-  void importSuggestsProfilesThatMeasureItsTest() throws IOException {
-    Path table = table("5,put,leader,10,50,1024,1000", "9,put,leader,10,50,1024,500");
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          3,put,leader,100,100,256,1000 | 7,put,leader,100,100,256,500 | run quick
+          3,put,leader,1,1,256,1000     | 7,put,leader,1,1,256,500     | run quick --runs 5
+          3,put,all,1,1,256,1000        | 7,put,all,1,1,256,500        | run quick -p target=all --runs 5
+          5,put,leader,10,50,1024,1000  | 9,put,leader,10,50,1024,500  | run quick -p members=5,9 -p load=10/50 -p value-size=1024
+          3,put,,,,256,1000             | 7,put,,,,256,500             | run quick -p target=all -p load=N/N --runs 5
+          """)
+  void importSuggestsARunThatMeasuresItsTest(String base, String other, String command)
+      throws IOException {
+    assertThat(suggestedRuns(table(base, other))).containsExactly(command);
+    CliRun.runBare((command.replace("N/N", "8/8") + " --dry-run").split(" ")).endsWith(ExitCode.OK);
+  }
 
-    assertThat(suggestedRuns(HAND_MADE)).containsExactly("run quick", "run slow-members");
-    assertThat(suggestedRuns(table))
-        .hasSize(2)
-        .allSatisfy(
-            command ->
-                assertThat(
-                        CliRun.runBare((command + " --dry-run").split(" "))
-                            .endsWith(ExitCode.OK)
-                            .out())
-                    .containsPattern("(?m)^\\s*9 +lean +put .* leader +10/50 .*\\b1024\\b"));
-    assertThat(suggestedRuns(table("3,put,leader,100,100,256,1000"))).isEmpty();
+  @Test
+  void importSuggestsTheRunForItsLargestLoss() throws IOException {
+    String three = "3,put,leader,100,100,256,14200";
+
+    assertThat(suggestedRuns(HAND_MADE)).containsExactly("run quick --runs 5");
+    assertThat(
+            suggestedRuns(
+                table(three, "5,put,leader,100,100,256,13700", "9,put,leader,100,100,256,7100")))
+        .containsExactly("run quick -p members=3,9");
+    assertThat(suggestedRuns(table(three))).isEmpty();
+  }
+
+  @Test
+  void compareSuggestsSlowMembersOnlyForALossThatEqualOnesDoNotExplain() throws IOException {
+    String three = "3,put,all,100,100,256,1000";
+
+    assertThat(runsIn(compare(imported(table(three, "7,put,all,100,100,256,200")), QUICK)))
+        .containsExactly("run slow-members -p target=all");
+    assertThat(runsIn(compare(imported(table(three, "7,put,all,100,100,256,900")), QUICK)))
+        .isEmpty();
+  }
+
+  @Test
+  void impossibleRowsMakeAnImportInvalidOnlyIfNoChangeIsLeft() throws IOException {
+    Path results = directory.resolve("results");
+    Path onlyChange =
+        csv(
+            "members,operation,clients,qps,latency_mean_ms",
+            "3,put,100,1000,100",
+            "7,put,100,1000,800");
+
+    assertThat(imports(HAND_MADE, results).out()).contains("PRELIMINARY").doesNotContain("INVALID");
+    assertThat(imports(onlyChange, results).out()).contains("INVALID");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"125, -88%", "330, -67%", "340, -66%?", "2900, +190%?", "8000, +700%"})
+  void aSingleRunMayBeNoiseOnlyBelowAFactorOfThree(int perSec, String cell) throws IOException {
+    String out =
+        imports(
+                table("3,put,leader,100,100,256,1000", "7,put,leader,100,100,256," + perSec),
+                directory.resolve("results"))
+            .out();
+
+    assertThat(out.split("\\s+")).contains(cell);
+    assertThat(out.contains(ChangeFormat.MEANING)).isEqualTo(cell.endsWith(ChangeFormat.MARK));
   }
 
   @Test
@@ -156,9 +365,11 @@ class SizeChangesTest {
   }
 
   private List<String> suggestedRuns(Path table) {
-    return imports(table, directory.resolve("results"))
-        .out()
-        .lines()
+    return runsIn(imports(table, directory.resolve("results")).out());
+  }
+
+  private static List<String> runsIn(String text) {
+    return text.lines()
         .filter(line -> line.contains("etcd-bench run "))
         .map(line -> line.substring(line.indexOf(" run ") + 1))
         .toList();

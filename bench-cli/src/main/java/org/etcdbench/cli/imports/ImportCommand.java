@@ -255,7 +255,7 @@ public final class ImportCommand implements Callable<Integer> {
                 out.println();
                 output.print(advice);
               });
-      SizeAdvice.lines(result, summary, store.directory(), surroundings.screen().program())
+      SizeAdvice.afterImport(result, store.directory(), surroundings.screen().program())
           .forEach(out::println);
       out.flush();
     }

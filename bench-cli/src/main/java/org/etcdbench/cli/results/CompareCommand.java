@@ -3,8 +3,10 @@ package org.etcdbench.cli.results;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -71,6 +73,9 @@ import picocli.CommandLine.Spec;
     },
     commonOptions = {"--by", "--base", "--rows", "--ignore-fingerprint", "--full", "-o"})
 public final class CompareCommand implements Callable<Integer> {
+  private static final String DETAILS =
+      "Details: run the same command with --full, or with -o html for a page";
+
   private final Surroundings surroundings;
   private final List<String> warnings = new ArrayList<>();
 
@@ -143,6 +148,10 @@ public final class CompareCommand implements Callable<Integer> {
             comparison(asked.orElseGet(() -> defaultKey(results)), results),
             given.usual(),
             given.byMetric());
+    Optional<SizeChanges> changes = SizeChanges.of(comparison, results);
+    if (changes.filter(SizeChanges::excludesFigures).isPresent()) {
+      return compareChanges(changes.get(), comparison, results);
+    }
     Comparability comparability = new Comparability(results, ImportLimits.measured(comparison));
     boolean capacities =
         by == null
@@ -156,9 +165,7 @@ public final class CompareCommand implements Callable<Integer> {
     comparability.notes().forEach(this::warn);
     ImportLimits.warnings(comparison, results).forEach(this::warn);
     if (!spreads.isEmpty() && (capacities || !InvocationSpread.appliesTo(comparison))) {
-      warn(
-          StartSpreadOptions.SPREAD
-              + " is ignored, because it applies only to tests with several runs from separate invocations");
+      warnAboutIgnoredSpreads();
     }
     if (capacities) {
       return compareCapacities(results);
@@ -195,6 +202,55 @@ public final class CompareCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
+  private void warnAboutIgnoredSpreads() {
+    warn(
+        StartSpreadOptions.SPREAD
+            + " is ignored, because it applies only to tests with several runs from separate invocations");
+  }
+
+  /** No figure of one result meets one of another, so their fingerprints may differ. */
+  private int compareChanges(
+      SizeChanges changes, Comparison comparison, List<BenchResult> results) {
+    Map<String, Path> directories = new HashMap<>();
+    for (int i = 0; i < results.size(); i++) {
+      directories.put(results.get(i).id(), paths.get(i));
+    }
+    List<String> advice =
+        SizeAdvice.afterComparison(changes, directories, surroundings.screen().program());
+    if (changes.rows().isEmpty()) {
+      refused(
+          "not comparable: the machines differ, so only changes between cluster sizes can be compared, and the results have none in common",
+          SizeChangesView.gaps(changes),
+          advice.isEmpty()
+              ? List.of("Measure a valid test of the imported result at the same sizes.")
+              : advice);
+      return ExitCode.NOT_COMPARABLE;
+    }
+    ImportLimits.warnings(comparison, results).forEach(this::warn);
+    if (!spreads.isEmpty()) {
+      warnAboutIgnoredSpreads();
+    }
+    if (!format.isText()) {
+      CommandOutput.print(
+          spec,
+          format.content(
+              () -> ComparisonView.page(changes, warnings),
+              out -> ComparisonJson.write(changes, results, out)));
+      return ExitCode.OK;
+    }
+    PrintWriter out = spec.commandLine().getOut();
+    new SummaryOutput(surroundings.screen(), out)
+        .print(
+            detail.full() ? ComparisonView.page(changes, List.of()) : SizeChangesView.of(changes),
+            detail.full());
+    if (!detail.full()) {
+      out.println();
+      advice.forEach(out::println);
+      out.println(DETAILS);
+    }
+    return ExitCode.OK;
+  }
+
   private int compareCapacities(List<BenchResult> results) {
     List<CapacityChange> changes = CapacityChange.byResult(results);
     if (changes.isEmpty()) {
@@ -225,8 +281,9 @@ public final class CompareCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     SummaryOutput output = new SummaryOutput(surroundings.screen(), out);
     Comparison shown = several ? comparison.shared() : comparison;
+    Optional<SizeChanges> changes = SizeChanges.of(comparison, results);
     Document answer =
-        SizeChanges.of(comparison, results)
+        changes
             .map(SizeChangesView::of)
             .orElseGet(
                 () -> {
@@ -237,12 +294,12 @@ public final class CompareCommand implements Callable<Integer> {
     output.print(answer.afterAnswer(SetupDifferenceView.of(results)));
     printChecks(checks);
     OmissionView omissions = new OmissionView(comparison, results);
-    if (!omissions.paragraphs().isEmpty()) {
+    if (changes.isEmpty() && !omissions.paragraphs().isEmpty()) {
       out.println();
       output.print(omissions.summary());
     }
     out.println();
-    out.println("Details: run the same command with --full, or with -o html for a page");
+    out.println(DETAILS);
   }
 
   private void printChecks(List<PredictionCheck> checks) {

@@ -1,126 +1,140 @@
 package org.etcdbench.cli.results;
 
+import com.google.common.collect.Streams;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.cli.options.ResultFolder;
-import org.etcdbench.core.profile.MemberNames;
-import org.etcdbench.core.profile.ProfileException;
-import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.store.LatestLink;
-import org.etcdbench.core.scenario.ClosedLoad;
-import org.etcdbench.core.scenario.Operation;
-import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.core.util.BuiltInProfiles;
 import org.etcdbench.core.util.ShellWords;
+import org.etcdbench.report.summary.ChangePair;
 import org.etcdbench.report.summary.HeadlineChange;
-import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.SizeChanges;
+import org.etcdbench.report.summary.SizeRow;
+import org.etcdbench.report.summary.TestChanges;
 
-/** Suggests the commands that show whether the cluster size explains an imported change. */
+/**
+ * Suggests the next run that shows what caused an imported loss: first equal members, and then slow
+ * ones. Each run is for the largest loss that a built-in profile can measure.
+ */
 public final class SizeAdvice {
-  private final ScenarioResult writes;
-  private final List<Integer> sizes;
+  /** Checking a command parses a profile, which is too slow for every row of a long table. */
+  private static final int MAX_TRIED_ROWS = 20;
 
-  private SizeAdvice(ScenarioResult writes, List<Integer> sizes) {
-    this.writes = writes;
-    this.sizes = sizes;
+  private static final String EQUAL =
+      "To see what the member count costs, measure %s equal members here:";
+  private static final String EQUAL_AGAIN =
+      "To decide the largest loss, measure it with %s equal members here:";
+  private static final String SLOW =
+      "To see what slow disks on the added members cost, simulate %s members:";
+
+  private SizeAdvice() {}
+
+  /** A row, and the arguments of the run that measures it. */
+  private record Step(SizeRow row, String arguments) {
+    /** The purpose has a placeholder for the two sizes. */
+    List<String> lines(String purpose, List<Path> earlier, String program) {
+      String indented = "  " + ShellWords.quoted(program);
+      HeadlineChange change = row.subject().change();
+      List<String> lines = new ArrayList<>();
+      lines.add(purpose.formatted(change.base().value() + " and " + change.other().value()));
+      lines.add(indented + " run " + arguments);
+      lines.add(
+          Stream.concat(earlier.stream(), Stream.of(Path.of(ResultFolder.DEFAULT, LatestLink.NAME)))
+              .map(path -> ShellWords.quoted(path.toString()))
+              .collect(Collectors.joining(" ", indented + " compare ", "")));
+      if (row.subject().row().clients().isEmpty()) {
+        lines.add(
+            "Replace "
+                + CounterpartRun.UNKNOWN_CLIENTS
+                + " with the number of clients, which was not imported (-p clients).");
+      }
+      return lines;
+    }
   }
 
   /**
-   * Returns the advice; empty unless the summary compares sizes by writes under a closed load.
+   * Returns the advice after an empty line; empty unless a built-in profile can measure a change
+   * between sizes.
    *
    * @param directory where the imported result is
    */
-  public static List<String> lines(
-      BenchResult imported, Summary summary, Path directory, String program) {
-    if (summary.key().ofScenario().filter(ScenarioKey.MEMBERS::equals).isEmpty()) {
-      return List.of();
-    }
-    return summary.headline().changes().stream()
-        .filter(change -> change.scenario().operation() == Operation.PUT)
-        .filter(change -> change.scenario().load() instanceof ClosedLoad)
-        .flatMap(change -> of(change, imported).stream())
-        .findFirst()
-        .map(advice -> advice.lines(directory, ShellWords.quoted(program)))
+  public static List<String> afterImport(BenchResult imported, Path directory, String program) {
+    Stream<SizeRow> rows =
+        TestChanges.of(imported).stream().map(change -> new SizeRow(change, List.of()));
+    return step(rows, SizeAdvice::withEqualMembers).stream()
+        .map(step -> step.lines(EQUAL, List.of(directory), program))
+        .flatMap(lines -> Stream.concat(Stream.of(""), lines.stream()))
+        .toList();
+  }
+
+  /**
+   * Returns the advice; empty if no run would add to the comparison.
+   *
+   * @param paths of the results as typed, by their IDs
+   */
+  static List<String> afterComparison(
+      SizeChanges changes, Map<String, Path> paths, String program) {
+    boolean hasEqual = changes.references().stream().anyMatch(side -> !side.hasSlowMembers());
+    Optional<List<String>> equal =
+        step(changes.changes().stream(), SizeAdvice::withEqualMembers)
+            .filter(step -> !step.row().isMeasuredWithEqualMembers())
+            .map(
+                step ->
+                    step.lines(
+                        hasEqual ? EQUAL_AGAIN : EQUAL, kept(changes, true, paths), program));
+    return equal
+        .or(
+            () ->
+                step(
+                        changes.changes().stream().filter(SizeRow::isUnexplained),
+                        row -> CounterpartRun.withSlowMembers(row.subject()))
+                    .filter(step -> step.row().pairs().stream().noneMatch(SizeAdvice::isSimulated))
+                    .map(step -> step.lines(SLOW, kept(changes, false, paths), program)))
         .orElse(List.of());
   }
 
-  private static Optional<SizeAdvice> of(HeadlineChange change, BenchResult imported) {
-    List<Integer> sizes =
-        List.of(Integer.valueOf(change.base().value()), change.scenario().members());
-    return imported.scenarios().stream()
-        .filter(row -> row.scenario().equals(change.scenario()) && row.verdict().valid())
-        .findFirst()
-        .map(row -> new SizeAdvice(row, sizes));
+  private static boolean isSimulated(ChangePair pair) {
+    return pair.source().hasSlowMembers();
   }
 
-  private List<String> lines(Path directory, String program) {
-    String compare =
-        program
-            + " compare "
-            + ShellWords.quoted(directory.toString())
-            + " "
-            + Path.of(ResultFolder.DEFAULT, LatestLink.NAME);
-    return List.of(
-        "",
-        "To see whether the member count explains this, measure equal members here:",
-        "  " + program + " run " + arguments("quick"),
-        "  " + compare,
-        "To see what slow disks on the added members do, run this and compare again:",
-        "  " + program + " run " + arguments("slow-members") + syncDelay());
+  private static Optional<String> withEqualMembers(SizeRow row) {
+    return CounterpartRun.withEqualMembers(
+        row.subject(), !row.pairs().stream().allMatch(SizeAdvice::isSimulated));
   }
 
-  /** The profile, with the settings that give it a counterpart of the imported test. */
-  private String arguments(String profile) {
-    List<Scenario> puts =
-        tests(profile).stream().filter(test -> test.operation() == Operation.PUT).toList();
-    List<String> words = new ArrayList<>(List.of(profile));
-    if (!puts.stream().map(Scenario::members).distinct().sorted().toList().equals(sizes)) {
-      words.add("--members " + sizes.get(0) + "," + sizes.get(1));
-    }
-    if (lacks(puts, ScenarioKey.TARGET) || writes.key(ScenarioKey.TARGET).isEmpty()) {
-      words.add("-p target=" + writes.key(ScenarioKey.TARGET).orElse("all"));
-    }
-    if (lacks(puts, ScenarioKey.CONNS, ScenarioKey.CLIENTS) || writes.clients().isEmpty()) {
-      int clients = writes.clients().orElse(writes.scenario().load().conns());
-      words.add("-p load=" + writes.key(ScenarioKey.CONNS).orElse("" + clients) + "/" + clients);
-    }
-    for (ScenarioKey key : List.of(ScenarioKey.KEY_SIZE, ScenarioKey.VALUE_SIZE)) {
-      if (lacks(puts, key)) {
-        words.add("-p " + key.label().replace('_', '-') + "=" + writes.key(key).orElseThrow());
-      }
-    }
-    return String.join(" ", words);
+  private static Optional<Step> step(
+      Stream<SizeRow> rows, Function<SizeRow, Optional<String>> run) {
+    return rows.sorted(Comparator.comparingDouble(row -> -row.subject().slowdown()))
+        .limit(MAX_TRIED_ROWS)
+        .flatMap(row -> run.apply(row).map(arguments -> new Step(row, arguments)).stream())
+        .findFirst();
   }
 
-  /** Whether no test has the imported test's known values of these keys. */
-  private boolean lacks(List<Scenario> tests, ScenarioKey... keys) {
-    return tests.stream()
-        .noneMatch(
-            test ->
-                Stream.of(keys)
-                    .allMatch(
-                        key -> writes.key(key).isEmpty() || writes.key(key).equals(key.of(test))));
+  /** The subject, and the results with slow members or else those with equal ones. */
+  private static List<Path> kept(SizeChanges changes, boolean slow, Map<String, Path> paths) {
+    return Stream.concat(
+            Stream.of(changes.subject()),
+            changes.references().stream().filter(side -> side.hasSlowMembers() == slow))
+        .map(side -> lasting(Objects.requireNonNull(paths.get(side.result().id()))))
+        .toList();
   }
 
-  /** The delays of {@code slow-members}, moved to the added members. */
-  private String syncDelay() {
-    return sizes.equals(List.of(3, 7))
-        ? ""
-        : " -p sync-delay=2ms,m" + (sizes.get(0) + 1) + "-m" + sizes.get(1) + "=28ms";
-  }
-
-  private static List<Scenario> tests(String profile) {
-    try {
-      String text = BuiltInProfiles.text(profile).orElseThrow();
-      return Profiles.parse(profile, text, List.of(), MemberNames.ours()).scenarios();
-    } catch (ProfileException e) {
-      throw new IllegalStateException("the built-in profile " + profile + " is not valid", e);
+  /** The next run moves the link {@code latest}. */
+  private static Path lasting(Path typed) {
+    if (Streams.stream(typed).noneMatch(part -> part.toString().equals(LatestLink.NAME))) {
+      return typed;
     }
+    Path directory = ResultLocation.of(typed).directory();
+    Path here = Path.of("").toAbsolutePath();
+    return directory.startsWith(here) ? here.relativize(directory) : directory;
   }
 }

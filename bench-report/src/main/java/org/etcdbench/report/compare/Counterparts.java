@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.Comparison.Group;
 import org.etcdbench.report.compare.Comparison.Row;
-import org.etcdbench.report.compare.KnownKeys.Relation;
 
 /**
  * Finds the groups of other results that may describe the same test as a group, given that some
@@ -79,7 +78,7 @@ final class Counterparts {
     return closest;
   }
 
-  /** Counts the keys that are not equal, a differing one above all unknown; empty if no match. */
+  /** The largest distance between their rows; empty if no match. */
   private OptionalInt distance(Group one, Group other) {
     int worst = 0;
     for (Row a : one.rows()) {
@@ -87,7 +86,7 @@ final class Counterparts {
         OptionalInt distance =
             a.source() == b.source() || a.value().equals(b.value())
                 ? OptionalInt.empty()
-                : distance(known(a), known(b));
+                : known(a).distanceTo(known(b), keys);
         if (distance.isEmpty()) {
           return distance;
         }
@@ -95,20 +94,6 @@ final class Counterparts {
       }
     }
     return OptionalInt.of(worst);
-  }
-
-  private OptionalInt distance(KnownKeys a, KnownKeys b) {
-    int distance = 0;
-    for (ScenarioKey key : keys) {
-      Relation relation = a.relation(key, b);
-      if (relation == Relation.DIFFERENT) {
-        return OptionalInt.empty();
-      }
-      // an unknown key is no evidence for a candidate to which the key does not apply
-      boolean unknown = a.unknown().contains(key) || b.unknown().contains(key);
-      distance += relation == Relation.TOLERATED ? keys.size() : unknown ? 1 : 0;
-    }
-    return OptionalInt.of(distance);
   }
 
   /** The keys whose values tell the groups apart. */

@@ -1,14 +1,17 @@
 package org.etcdbench.report.compare;
 
+import com.google.common.collect.Maps;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.etcdbench.core.result.ImportedRow;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.util.StatedKeys;
 
@@ -62,6 +65,34 @@ record KnownKeys(Map<ScenarioKey, String> values, Set<ScenarioKey> unknown, bool
       }
     }
     return new KnownKeys(values, unknown, imported != null);
+  }
+
+  static KnownKeys of(Scenario test) {
+    Map<ScenarioKey, String> values = new EnumMap<>(ScenarioKey.class);
+    for (ScenarioKey key : ScenarioKey.values()) {
+      key.of(test).ifPresent(value -> values.put(key, value));
+    }
+    return new KnownKeys(values, Set.of(), false);
+  }
+
+  /** Returns a copy to which the key does not apply. */
+  KnownKeys without(ScenarioKey key) {
+    return new KnownKeys(Maps.filterKeys(values, other -> other != key), unknown, imported);
+  }
+
+  /** Counts the keys that are not equal, a differing one above all unknown; empty if no match. */
+  OptionalInt distanceTo(KnownKeys other, Set<ScenarioKey> keys) {
+    int distance = 0;
+    for (ScenarioKey key : keys) {
+      Relation relation = relation(key, other);
+      if (relation == Relation.DIFFERENT) {
+        return OptionalInt.empty();
+      }
+      // an unknown key is no evidence for a candidate to which the key does not apply
+      boolean isUnknown = unknown.contains(key) || other.unknown.contains(key);
+      distance += relation == Relation.TOLERATED ? keys.size() : isUnknown ? 1 : 0;
+    }
+    return OptionalInt.of(distance);
   }
 
   /** Empty if the key is unknown or does not apply. */

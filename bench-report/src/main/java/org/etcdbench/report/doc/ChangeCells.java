@@ -20,9 +20,6 @@ public final class ChangeCells {
 
   /** Explains the mark; empty if none of the changes has it. */
   public static Optional<String> legend(Stream<Change> changes) {
-    return changes
-        .filter(change -> change.printedAsNumber() && !change.significant())
-        .findAny()
-        .map(any -> ChangeFormat.LEGEND);
+    return changes.filter(Change::mayBeNoise).findAny().map(any -> ChangeFormat.LEGEND);
   }
 }

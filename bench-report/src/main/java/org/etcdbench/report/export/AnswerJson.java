@@ -10,9 +10,12 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResumedStop;
 import org.etcdbench.report.compare.ResumedStops;
 import org.etcdbench.report.stats.Interval;
+import org.etcdbench.report.summary.ChangePair;
 import org.etcdbench.report.summary.HeadlineChange;
 import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.SizeChanges;
+import org.etcdbench.report.summary.SizeChangesAnswer;
+import org.etcdbench.report.summary.SizeRow;
 import org.etcdbench.report.summary.Summary;
 
 /** Writes the headline and the verdicts of targets, with the same fields for every command. */
@@ -51,21 +54,26 @@ public final class AnswerJson {
     array(object, "headline", changes, AnswerJson::put);
   }
 
-  /** Adds the field {@code size_changes}. */
+  /** Adds the field {@code size_changes}, and the conclusion from them. */
   public static void putSizeChanges(ObjectNode object, SizeChanges changes) {
-    array(
-        object,
-        "size_changes",
-        changes.pairs(),
-        (node, pair) -> {
-          node.put("decision", lower(pair.decision()));
-          put(
-              node.putObject("subject").put("result", changes.subject().result().id()),
-              pair.subject());
-          put(
-              node.putObject("reference").put("result", changes.reference().result().id()),
-              pair.reference());
-        });
+    object.put("size_conclusion", lower(new SizeChangesAnswer(changes).conclusion()));
+    for (SizeRow row : changes.rows()) {
+      for (ChangePair pair : row.pairs()) {
+        ObjectNode node = object.withArrayProperty("size_changes").addObject();
+        node.put("decision", lower(pair.decision()))
+            .put("conclusion", lower(row.conclusion()))
+            .put("share", pair.share().map(ChangePair.Share::fraction).orElse(null))
+            .put("share_is_bound", pair.share().filter(ChangePair.Share::atMost).isPresent())
+            .put("slow_members", pair.source().hasSlowMembers())
+            .put("shared_cpus", pair.reference().sharedCpus());
+        put(
+            node.putObject("subject").put("result", changes.subject().result().id()),
+            pair.subject().change());
+        put(
+            node.putObject("reference").put("result", pair.source().result().id()),
+            pair.reference().change());
+      }
+    }
   }
 
   private static void put(ObjectNode node, HeadlineChange change) {

@@ -54,7 +54,19 @@ public final class JsonFormat {
       throws IOException {
     object.put("compared_by", comparison.key().label());
     object.put("base", comparison.base().orElse(null));
-    ArrayNode rows = object.putArray("rows");
+    addRows(object.putArray("rows"), comparison);
+    Comparison completed = CompletedRuns.of(comparison, results);
+    ProbeReads.of(completed).stream()
+        .flatMap(List::stream)
+        .forEach(
+            reads ->
+                putReads(object.withArrayProperty("probe_reads").addObject(), comparison, reads));
+    MemberClients.of(completed).forEach(test -> putClients(object, comparison, test));
+    JsonText.write(object, out);
+  }
+
+  /** Adds the rows of a comparison, each with its ratio to the baseline. */
+  public static void addRows(ArrayNode rows, Comparison comparison) {
     RowLabels names = RowLabels.ofAllKeys();
     for (RowGroup group : RowGroup.of(comparison)) {
       for (int i = 0; i < group.rows().size(); i++) {
@@ -77,14 +89,6 @@ public final class JsonFormat {
         }
       }
     }
-    Comparison completed = CompletedRuns.of(comparison, results);
-    ProbeReads.of(completed).stream()
-        .flatMap(List::stream)
-        .forEach(
-            reads ->
-                putReads(object.withArrayProperty("probe_reads").addObject(), comparison, reads));
-    MemberClients.of(completed).forEach(test -> putClients(object, comparison, test));
-    JsonText.write(object, out);
   }
 
   private static void putClients(ObjectNode object, Comparison comparison, MemberClients test) {

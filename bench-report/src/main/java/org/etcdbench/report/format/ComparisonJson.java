@@ -9,8 +9,11 @@ import java.util.Locale;
 import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Fingerprint.Mismatch;
+import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.SetupDifferences;
+import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.capacity.CapacityChange;
+import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.CompletedRuns;
 import org.etcdbench.report.compare.DefaultComparison;
@@ -38,9 +41,7 @@ public final class ComparisonJson {
       List<PredictionCheck> checks,
       Appendable out)
       throws IOException {
-    ObjectNode object = JsonNodeFactory.instance.objectNode();
-    object.put("format_version", JsonFormat.VERSION);
-    results.stream().map(BenchResult::id).forEach(object.putArray("results")::add);
+    ObjectNode object = begin(results);
     Comparison compared = results.size() > 1 ? comparison.shared() : comparison;
     Summary summary = Summary.of(compared, results);
     AnswerJson.putHeadline(object, summary.headline().changes());
@@ -49,6 +50,61 @@ public final class ComparisonJson {
     if (InvocationSpread.appliesTo(comparison)) {
       object.put("start_spread", InvocationSpread.isAssumed(comparison) ? "assumed" : "given");
     }
+    putConditions(object, compared, results);
+    for (PredictionCheck check : checks) {
+      ForecastJson.put(object.withArrayProperty("predictions").addObject(), check);
+    }
+    ArrayNode omissions = object.putArray("not_compared");
+    for (Omission omission : Omission.of(comparison, results)) {
+      addOmission(omissions, results.get(omission.source()), omission.row(), omission.reason());
+    }
+    JsonFormat.write(object, comparison, results, out);
+  }
+
+  /** Writes results whose figures must not be compared. A row's ratio stays within its result. */
+  public static void write(SizeChanges changes, List<BenchResult> results, Appendable out)
+      throws IOException {
+    ObjectNode object = begin(results);
+    AnswerJson.putHeadline(
+        object, changes.rows().stream().map(row -> row.subject().change()).toList());
+    AnswerJson.putSizeChanges(object, changes);
+    putConditions(
+        object, new Comparison(new ComparedKey.OfResult(), List.of(), List.of()), results);
+    ArrayNode omissions = object.putArray("not_compared");
+    changes
+        .gaps()
+        .forEach(
+            gap -> addOmission(omissions, changes.subject().result(), gap.row(), gap.reason()));
+    object.put("compared_by", ScenarioKey.MEMBERS.label());
+    object.put("base", changes.subject().bySize().base().orElseThrow());
+    ArrayNode rows = object.putArray("rows");
+    for (SizeChanges.Side side : changes.sides()) {
+      ArrayNode own = object.arrayNode();
+      JsonFormat.addRows(own, side.bySize());
+      own.forEach(row -> rows.add(((ObjectNode) row).put("result", side.result().id())));
+    }
+    JsonText.write(object, out);
+  }
+
+  private static ObjectNode begin(List<BenchResult> results) {
+    ObjectNode object = JsonNodeFactory.instance.objectNode();
+    object.put("format_version", JsonFormat.VERSION);
+    results.stream().map(BenchResult::id).forEach(object.putArray("results")::add);
+    return object;
+  }
+
+  private static void addOmission(
+      ArrayNode omissions, BenchResult result, ScenarioResult row, Enum<?> reason) {
+    omissions
+        .addObject()
+        .put("result", result.id())
+        .put("name", RowLabels.ofAllKeys().of(row))
+        .put("reason", reason.name().toLowerCase(Locale.ROOT));
+  }
+
+  /** Adds what else can have caused a difference between the results. */
+  private static void putConditions(
+      ObjectNode object, Comparison compared, List<BenchResult> results) {
     ArrayNode omitted = object.putArray("omitted_runs");
     for (BenchResult result : results) {
       CompletedRuns.shortenedTest(result)
@@ -70,18 +126,6 @@ public final class ComparisonJson {
     object.put(
         "other_writes_differ",
         OtherWrites.differ(others.stream().flatMap(Optional::stream).toList()));
-    for (PredictionCheck check : checks) {
-      ForecastJson.put(object.withArrayProperty("predictions").addObject(), check);
-    }
-    ArrayNode omissions = object.putArray("not_compared");
-    for (Omission omission : Omission.of(comparison, results)) {
-      omissions
-          .addObject()
-          .put("result", results.get(omission.source()).id())
-          .put("name", RowLabels.ofAllKeys().of(omission.row()))
-          .put("reason", omission.reason().name().toLowerCase(Locale.ROOT));
-    }
-    JsonFormat.write(object, comparison, results, out);
   }
 
   /** Writes a comparison of capacity searches. */

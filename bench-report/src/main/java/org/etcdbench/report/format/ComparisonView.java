@@ -95,16 +95,49 @@ public final class ComparisonView {
                 .summary());
     blocks.add(warnings(warnings));
     blocks.addAll(new OmissionView(comparison, results).full());
-    List<String> context =
-        results.stream()
-            .flatMap(result -> SummaryView.context(result).stream())
-            .distinct()
-            .toList();
     Document page = Document.of(first.title(), blocks);
     return (ofChanges.isPresent() ? page : SweepCurves.lead(page, shown, results, summary))
-        .withContext(context)
+        .withContext(context(results))
         .plus(() -> checks.isEmpty() ? List.of() : List.of(PredictionCheckView.section(checks)))
         .plus(() -> sections(ReportContext.of(shown, summary), results));
+  }
+
+  /**
+   * The report of results whose figures must not be compared. It has a table for each of them.
+   *
+   * @param warnings how the results differ; may be empty
+   */
+  public static Document page(SizeChanges changes, List<String> warnings) {
+    List<BenchResult> results = changes.sides().stream().map(SizeChanges.Side::result).toList();
+    Document first = SizeChangesView.of(changes);
+    List<Block> blocks = new ArrayList<>(first.summary());
+    blocks.add(warnings(warnings));
+    return Document.of(first.title(), blocks)
+        .withContext(context(results))
+        .plus(
+            () ->
+                List.of(
+                    new Section(
+                        "figures",
+                        "Figures of each result",
+                        "Compare them only within a table.",
+                        changes.sides().stream().map(ComparisonView::figures).toList()),
+                    CheckSection.findings(findings(results)),
+                    environments(results)));
+  }
+
+  private static Block figures(SizeChanges.Side side) {
+    Comparison shown = CompletedRuns.of(side.bySize(), List.of(side.result()));
+    return new Block.Group(
+        side.result().id(),
+        List.of(ComparisonSection.table(ReportContext.of(shown, side.summary()))));
+  }
+
+  private static List<String> context(List<BenchResult> results) {
+    return results.stream()
+        .flatMap(result -> SummaryView.context(result).stream())
+        .distinct()
+        .toList();
   }
 
   /** The page for results of capacity searches. */
@@ -133,19 +166,7 @@ public final class ComparisonView {
     if (!context.groups().isEmpty()) {
       sections.add(ComparisonSection.of(context));
     }
-
-    List<Block.Fact> common = new ArrayList<>(new EnvironmentFacts(results.get(0)).list());
-    results.forEach(result -> common.retainAll(new EnvironmentFacts(result).list()));
-    List<Block> findings = new ArrayList<>();
-    List<Block> environments = new ArrayList<>();
-    List<String> names = SideNames.of(results);
-    for (int i = 0; i < names.size(); i++) {
-      String title = results.size() == 1 ? "" : "Findings for " + names.get(i);
-      findings.add(new Block.Group(title, new FindingNotes(results.get(i)).findings()));
-      List<Block.Fact> own = new ArrayList<>(new EnvironmentFacts(results.get(i)).list());
-      own.removeAll(common);
-      environments.add(new Block.Group(names.get(i), List.of(new Block.Facts(own))));
-    }
+    List<Block> findings = findings(results);
     sections.add(CheckSection.findings(findings));
     QuorumSection.of(context, results).ifPresent(sections::add);
     ClientSection.of(context).ifPresent(sections::add);
@@ -154,8 +175,38 @@ public final class ComparisonView {
     BottleneckSection.of(context).ifPresent(sections::add);
     List<String> generator = GeneratorNotes.sentences(context.rows().map(Row::result).toList());
     sections.add(
-        CheckSection.of(context, new RunNotes(common, generator, List.of(), List.of(), findings)));
-    sections.add(EnvironmentSection.of(common, environments));
+        CheckSection.of(
+            context,
+            new RunNotes(commonFacts(results), generator, List.of(), List.of(), findings)));
+    sections.add(environments(results));
     return sections;
+  }
+
+  private static List<Block> findings(List<BenchResult> results) {
+    List<String> names = SideNames.of(results);
+    List<Block> findings = new ArrayList<>();
+    for (int i = 0; i < names.size(); i++) {
+      String title = results.size() == 1 ? "" : "Findings for " + names.get(i);
+      findings.add(new Block.Group(title, new FindingNotes(results.get(i)).findings()));
+    }
+    return findings;
+  }
+
+  private static List<Block.Fact> commonFacts(List<BenchResult> results) {
+    List<Block.Fact> common = new ArrayList<>(new EnvironmentFacts(results.get(0)).list());
+    results.forEach(result -> common.retainAll(new EnvironmentFacts(result).list()));
+    return common;
+  }
+
+  private static Section environments(List<BenchResult> results) {
+    List<Block.Fact> common = commonFacts(results);
+    List<String> names = SideNames.of(results);
+    List<Block> environments = new ArrayList<>();
+    for (int i = 0; i < names.size(); i++) {
+      List<Block.Fact> own = new ArrayList<>(new EnvironmentFacts(results.get(i)).list());
+      own.removeAll(common);
+      environments.add(new Block.Group(names.get(i), List.of(new Block.Facts(own))));
+    }
+    return EnvironmentSection.of(common, environments);
   }
 }

@@ -252,19 +252,22 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
         larger.runs().stream()
             .flatMap(run -> run.findings().stream())
             .anyMatch(finding -> finding.code() == Finding.Code.SHARED_HOST);
-    if (from < 2 || from == to || measuredHere || !(slowdown > DOUBTFUL_FACTOR * explained)) {
+    boolean impossible = smaller.breaksLittlesLaw() || larger.breaksLittlesLaw();
+    if (from < 2
+        || from == to
+        || measuredHere
+        || impossible
+        || !(slowdown > DOUBTFUL_FACTOR * explained)) {
       return Optional.empty();
     }
     return Optional.of(
         "Writes became "
             + Units.fixed(slowdown, 1)
-            + " times slower, but with equal members, going from "
+            + " times slower from "
             + from
             + " to "
             + to
-            + " explains at most "
-            + Units.fixed(explained, 1)
-            + " times. These figures do not show the cause. "
+            + " members, which the member count alone cannot explain. "
             + MemberChecks.DISKS_AND_DISTANCE);
   }
 

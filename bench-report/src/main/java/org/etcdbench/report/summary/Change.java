@@ -4,6 +4,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.RatioEstimate;
 import org.etcdbench.report.util.ChangeFormat;
@@ -15,8 +16,9 @@ import org.etcdbench.report.util.ChangeFormat;
  * @param low lower bound of the ratio's interval, which has at least 95% confidence and contains 1
  *     unless the change is significant; NaN with too few runs
  * @param high upper bound of that interval
+ * @param beyondNoise whether the change has too few runs for a test, but is too large to be noise
  */
-public record Change(Kind kind, double ratio, double low, double high) {
+public record Change(Kind kind, double ratio, double low, double high, boolean beyondNoise) {
 
   /** The value for the baseline itself, and for a figure without a baseline. */
   public static final Change NONE = new Change(Kind.UNKNOWN, Double.NaN, Double.NaN, Double.NaN);
@@ -24,8 +26,26 @@ public record Change(Kind kind, double ratio, double low, double high) {
   /** Changes within this factor in either direction are negligible. */
   private static final double TOLERANCE = 1.05;
 
+  /**
+   * Single runs usually differ in throughput or mean latency by less than a third. Their
+   * percentiles can differ by any factor.
+   */
+  private static final double MAX_NOISE_FACTOR = 3;
+
   public Change {
     Objects.requireNonNull(kind, "kind is null");
+  }
+
+  public Change(Kind kind, double ratio, double low, double high) {
+    this(kind, ratio, low, high, false);
+  }
+
+  /** A change with too few runs for an interval. */
+  static Change preliminary(Metric metric, double ratio) {
+    boolean beyondNoise =
+        (metric.equals(Metrics.QPS) || metric.equals(Metrics.LATENCY_MEAN))
+            && Math.max(ratio, 1 / ratio) >= MAX_NOISE_FACTOR;
+    return new Change(Kind.PRELIMINARY, ratio, Double.NaN, Double.NaN, beyondNoise);
   }
 
   /** The statistical classification of a change. */
@@ -54,7 +74,7 @@ public record Change(Kind kind, double ratio, double low, double high) {
     boolean enough = !difference.has(RatioEstimate.Design.WITHIN_RUN);
     Interval interval = enough ? difference.interval().orElse(null) : null;
     if (interval == null) {
-      return new Change(Kind.PRELIMINARY, estimate.ratio(), Double.NaN, Double.NaN);
+      return preliminary(difference.metric(), estimate.ratio());
     }
     boolean significant = difference.shown() == Difference.Shown.DIFFERENT;
     return of(difference.metric(), estimate.ratio(), interval, significant);
@@ -81,6 +101,11 @@ public record Change(Kind kind, double ratio, double low, double high) {
     return kind != Kind.SAME && kind != Kind.UNKNOWN;
   }
 
+  /** Whether {@link #text} has the mark of possible noise. */
+  public boolean mayBeNoise() {
+    return printedAsNumber() && !significant() && !beyondNoise;
+  }
+
   /**
    * Formats the change, such as {@code -52%}, {@code -4%?} if it may be noise, or {@code same};
    * empty if it is unknown.
@@ -88,7 +113,7 @@ public record Change(Kind kind, double ratio, double low, double high) {
   public String text() {
     return switch (kind) {
       case BETTER, WORSE, UNCLEAR, PRELIMINARY ->
-          ChangeFormat.marked(format().change(), significant());
+          ChangeFormat.marked(format().change(), !mayBeNoise());
       case SAME -> "same";
       case UNKNOWN -> "";
     };

@@ -37,7 +37,10 @@ final class ChangeText {
                   ? " (" + change.interval() + ")"
                   : "; " + bound(change, metric));
       case PRELIMINARY, UNKNOWN ->
-          what + " " + change.format().change() + " (one run; " + ChangeFormat.MEANING + ")";
+          what
+              + " "
+              + change.format().change()
+              + (change.beyondNoise() ? " (one run)" : " (one run; " + ChangeFormat.MEANING + ")");
     };
   }
 

@@ -92,6 +92,9 @@ public record HeadlineChange(
 
   /** The ratio, its interval and the decision, in the form that tables use. */
   public Change change() {
+    if (decision == Change.Kind.PRELIMINARY) {
+      return Change.preliminary(metric, ratio);
+    }
     return new Change(
         decision,
         ratio,

@@ -94,7 +94,7 @@ record HeadlineChanges(MachineEffects effects, Differences differences, List<Key
     KeyFigure.Source source = figure.source();
     Interval interval = figure.interval95().orElse(null);
     if (interval == null) {
-      return new Change(Change.Kind.PRELIMINARY, figure.estimate(), Double.NaN, Double.NaN);
+      return Change.preliminary(source.metric(), figure.estimate());
     }
     if (source.modeled()) {
       Interval tested = interval.contains(1) ? interval : figure.interval(adjustedP(figure));

@@ -95,12 +95,17 @@ final class KeyFigures {
     return test.load() instanceof OpenLoad || !RowWords.times(test).isEmpty();
   }
 
+  /** A figure for each valid test, of which {@link #all} chooses some. */
+  List<KeyFigure> ofEveryTest() {
+    return headlineGroups(comparison).flatMap(this::candidates).toList();
+  }
+
   /**
    * Returns the key figures. Additional writes to the leader come first, and the rest are ordered
    * by operation as in the profile, then by compared value.
    */
   List<KeyFigure> all() {
-    List<KeyFigure> all = headlineGroups(comparison).flatMap(this::candidates).toList();
+    List<KeyFigure> all = ofEveryTest();
     List<KeyFigure> candidates = all.stream().filter(one -> !hidesSlowMembers(one, all)).toList();
     boolean throughputTests = candidates.stream().anyMatch(one -> test(one).saturates());
     Comparator<KeyFigure> preference =

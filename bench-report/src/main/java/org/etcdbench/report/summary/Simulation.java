@@ -14,6 +14,9 @@ import org.etcdbench.report.compare.SideNames;
 
 /** Says which delays were simulated, so that their cost is not attributed to etcd. */
 final class Simulation {
+  private static final String SYNC_DELAY = "sync-delay";
+  private static final String DISTANCE = "distance";
+
   private final String settings;
   private final int members;
 
@@ -27,12 +30,20 @@ final class Simulation {
   static Optional<String> of(BenchResult result) {
     Simulation simulation = new Simulation(result);
     List<String> parts = new ArrayList<>();
-    simulation.slowest("sync-delay").ifPresent(whom -> parts.add("slow disks on " + whom));
-    simulation.slowest("distance").ifPresent(whom -> parts.add("network delay to " + whom));
+    simulation.slowest(SYNC_DELAY).ifPresent(whom -> parts.add("slow disks on " + whom));
+    simulation.slowest(DISTANCE).ifPresent(whom -> parts.add("network delay to " + whom));
     if (result.environment().peerDelay() != null) {
       parts.add("network delay between all members");
     }
     return parts.isEmpty() ? Optional.empty() : Optional.of(Words.list(parts));
+  }
+
+  /** Whether some members were delayed more than others. */
+  static boolean hasSlowMembers(BenchResult result) {
+    Simulation simulation = new Simulation(result);
+    return Stream.of(SYNC_DELAY, DISTANCE)
+        .map(simulation::eachDelay)
+        .anyMatch(each -> Set.copyOf(each).size() > 1);
   }
 
   /** The sentences that precede an answer; empty if no result has simulated delays. */
@@ -56,18 +67,21 @@ final class Simulation {
 
   /** The members that a setting delays more than others, or else all; empty if it delays none. */
   private Optional<String> slowest(String key) {
-    MemberDelays delays = delays(key);
-    List<Duration> each = IntStream.rangeClosed(1, members).mapToObj(delays::of).toList();
+    List<Duration> each = eachDelay(key);
     if (each.stream().allMatch(Duration::isZero)) {
       return Optional.empty();
     }
     Duration least = each.stream().min(Duration::compareTo).orElseThrow();
     List<Integer> slow =
         IntStream.rangeClosed(1, members)
-            .filter(one -> !delays.of(one).equals(least))
+            .filter(one -> !each.get(one - 1).equals(least))
             .boxed()
             .toList();
     return Optional.of(slow.isEmpty() ? "all members" : names(slow));
+  }
+
+  private List<Duration> eachDelay(String key) {
+    return IntStream.rangeClosed(1, members).mapToObj(delays(key)::of).toList();
   }
 
   private static String names(List<Integer> numbers) {

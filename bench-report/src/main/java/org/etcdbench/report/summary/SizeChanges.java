@@ -1,85 +1,152 @@
 package org.etcdbench.report.summary;
 
-import com.google.common.collect.Sets;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Environment;
-import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.ComparedRows;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.compare.ImportMatching;
 import org.etcdbench.report.util.Results;
 
 /**
- * What a change of the cluster size did in two results from different machines. Their figures
- * mostly compare the machines, but their changes can be compared.
+ * What a change of the cluster size did in results from different machines. Their figures mostly
+ * compare the machines, but their changes can be compared.
  *
- * @param subject the result whose change is to be explained
- * @param reference the result that was measured, if the other is imported, or else that of local
- *     members, or else the second
- * @param pairs in the order of the subject's headline; not empty
- * @param invalidRows the measurements that were left out because they are invalid
+ * @param subject the result whose changes are to be explained
+ * @param references the others, with equal members before slow ones
+ * @param changes all changes of the subject, also those without a counterpart
+ * @param gaps the rows of the subject that are not compared
+ * @param excludesFigures whether the figures must not be compared at all, because an imported table
+ *     meets members that etcd-bench started
  */
-public record SizeChanges(Side subject, Side reference, List<ChangePair> pairs, long invalidRows) {
+public record SizeChanges(
+    Side subject,
+    List<Side> references,
+    List<SizeRow> changes,
+    List<SizeGap> gaps,
+    boolean excludesFigures) {
   private static final ComparedKey MEMBERS = new ComparedKey.OfScenario(ScenarioKey.MEMBERS);
 
-  /** A result, and its summary by size of the tests that are valid in both results. */
-  public record Side(BenchResult result, Summary summary) {}
+  /**
+   * One of the results.
+   *
+   * @param name short and unique, such as {@code equal members}
+   * @param bySize its tests, with the common baseline size first if it has that size
+   */
+  public record Side(BenchResult result, String name, Comparison bySize, boolean hasSlowMembers) {
+    public Summary summary() {
+      return Summary.of(bySize, List.of(result));
+    }
+  }
+
+  /** The changes that have a counterpart; empty only if the figures are excluded too. */
+  public List<SizeRow> rows() {
+    return changes.stream().filter(row -> !row.pairs().isEmpty()).toList();
+  }
+
+  public List<Side> sides() {
+    return Stream.concat(Stream.of(subject), references.stream()).toList();
+  }
 
   /**
-   * Empty unless two results from different machines have a valid test at the same sizes.
+   * Present if an imported result of several sizes meets members that etcd-bench started, or if two
+   * other results from different machines have a change in common.
    *
    * @param comparison by result or by size; it selects the rows, and any size as the baseline
    */
   public static Optional<SizeChanges> of(Comparison comparison, List<BenchResult> results) {
-    boolean bySize = comparison.key().equals(MEMBERS);
-    if (results.size() != 2
-        || !(bySize || comparison.key() instanceof ComparedKey.OfResult)
-        || results.stream().anyMatch(result -> !result.searches().isEmpty())
-        || !haveDifferentMachines(results.get(0), results.get(1))) {
+    if (!comparison.key().equals(MEMBERS) && !(comparison.key() instanceof ComparedKey.OfResult)) {
       return Optional.empty();
     }
-    Set<ScenarioResult> selected = Sets.newIdentityHashSet();
-    ComparedRows.of(comparison).forEach(row -> selected.add(row.result()));
-    int subject = subjectIndex(results.get(0), results.get(1));
-    Map<Scenario, Scenario> counterparts = new HashMap<>();
-    long invalid = 0;
-    for (Comparison.Group group :
-        ImportMatching.by(new ComparedKey.OfResult(), results).shared().groups()) {
-      List<ScenarioResult> rows = group.rows().stream().map(Comparison.Row::result).toList();
-      if (selected.containsAll(rows)) {
-        long unusable = rows.stream().filter(row -> !row.verdict().valid()).count();
-        invalid += unusable;
-        if (unusable == 0) {
-          counterparts.put(rows.get(subject).scenario(), rows.get(1 - subject).scenario());
-        }
-      }
+    OptionalInt table =
+        IntStream.range(0, results.size())
+            .filter(i -> results.get(i).imported() && sizes(results.get(i)).size() > 1)
+            .findFirst();
+    if (table.isPresent() && results.stream().anyMatch(SizeChanges::isManaged)) {
+      return Optional.of(of(comparison, results, table.getAsInt(), true));
     }
-    Optional<String> base = comparison.base().filter(any -> bySize);
-    Optional<Side> own = side(results.get(subject), counterparts.keySet(), base);
-    Optional<Side> other = side(results.get(1 - subject), Set.copyOf(counterparts.values()), base);
-    if (own.isEmpty() || other.isEmpty()) {
+    if (results.size() != 2 || !areMeasuredOnDifferentMachines(results)) {
       return Optional.empty();
     }
-    List<ChangePair> pairs = pairs(own.get(), other.get(), counterparts);
-    return pairs.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new SizeChanges(own.get(), other.get(), pairs, invalid));
+    boolean onlyFirstIsLocal = Results.isLocal(results.get(0)) && !Results.isLocal(results.get(1));
+    return Optional.of(of(comparison, results, onlyFirstIsLocal ? 1 : 0, false))
+        .filter(
+            changes ->
+                changes.rows().stream()
+                    .flatMap(row -> row.pairs().stream())
+                    .anyMatch(pair -> !pair.subject().sharedCpus() && !pair.isBound()));
   }
 
-  /** Two imported results may well be from the same machines, such as before and after tuning. */
-  private static boolean haveDifferentMachines(BenchResult one, BenchResult other) {
-    return (one.imported() || other.imported())
-        ? one.imported() != other.imported()
-        : !machines(one.environment()).equals(machines(other.environment()));
+  private static SizeChanges of(
+      Comparison comparison, List<BenchResult> results, int subjectIndex, boolean excludesFigures) {
+    List<BenchResult> others = new ArrayList<>(results);
+    BenchResult subject = others.remove(subjectIndex);
+    others.sort(Comparator.comparing(Simulation::hasSlowMembers));
+    List<BenchResult> ordered = Stream.concat(Stream.of(subject), others.stream()).toList();
+    String base =
+        comparison
+            .base()
+            .filter(size -> comparison.key().equals(MEMBERS))
+            .filter(size -> !size.equals(smallest(comparison)))
+            .orElseGet(() -> smallestCommonSize(subject, others));
+    List<String> names = names(ordered);
+    List<Side> sides =
+        IntStream.range(0, ordered.size())
+            .mapToObj(i -> side(ordered.get(i), names.get(i), base))
+            .toList();
+    Set<Scenario> selected =
+        ComparedRows.of(comparison)
+            .filter(row -> row.source() == subjectIndex)
+            .map(row -> row.result().scenario())
+            .collect(Collectors.toSet());
+    List<Side> references = sides.subList(1, sides.size());
+    SizeMatching matching = new SizeMatching(sides.get(0), references, selected);
+    return new SizeChanges(
+        sides.get(0), references, matching.rows(), matching.gaps(), excludesFigures);
+  }
+
+  private static String smallest(Comparison bySize) {
+    return bySize.values().stream().min(Comparator.comparing(Integer::valueOf)).orElseThrow();
+  }
+
+  /** The smallest size from which both the subject and another result have a change. */
+  private static String smallestCommonSize(BenchResult subject, List<BenchResult> others) {
+    Set<Integer> own = sizes(subject);
+    return others.stream()
+        .map(other -> sizes(other).stream().filter(own::contains).toList())
+        .filter(common -> common.size() > 1)
+        .map(Collections::min)
+        .findFirst()
+        .or(() -> own.stream().min(Integer::compare))
+        .map(String::valueOf)
+        .orElse("");
+  }
+
+  private static Set<Integer> sizes(BenchResult result) {
+    return result.scenarios().stream()
+        .map(row -> row.scenario().members())
+        .collect(Collectors.toSet());
+  }
+
+  private static boolean isManaged(BenchResult result) {
+    return !result.imported() && !result.environment().existingCluster();
+  }
+
+  /** An import may well be from the machines of another import or of an existing cluster. */
+  private static boolean areMeasuredOnDifferentMachines(List<BenchResult> results) {
+    return results.stream().allMatch(result -> !result.imported() && result.searches().isEmpty())
+        && !machines(results.get(0).environment()).equals(machines(results.get(1).environment()));
   }
 
   private static List<Object> machines(Environment environment) {
@@ -90,49 +157,37 @@ public record SizeChanges(Side subject, Side reference, List<ChangePair> pairs, 
         environment.cpus());
   }
 
-  private static int subjectIndex(BenchResult first, BenchResult second) {
-    boolean onlyFirstIsLocal = Results.isLocal(first) && !Results.isLocal(second);
-    return second.imported() || onlyFirstIsLocal ? 1 : 0;
-  }
-
-  /** Empty if no test is left with two sizes. */
-  private static Optional<Side> side(
-      BenchResult result, Set<Scenario> tests, Optional<String> base) {
+  private static Side side(BenchResult result, String name, String base) {
     Comparison all = Comparison.by(MEMBERS, List.of(result));
-    List<Comparison.Group> groups =
-        all.groups().stream()
-            .map(
-                group ->
-                    new Comparison.Group(
-                        group.label(),
-                        group.rows().stream()
-                            .filter(row -> tests.contains(row.result().scenario()))
-                            .toList()))
-            .toList();
-    Comparison shared = new Comparison(MEMBERS, all.values(), groups).shared();
-    return Optional.of(base.filter(shared.values()::contains).map(shared::withBase).orElse(shared))
-        .filter(bySize -> !bySize.groups().isEmpty())
-        .map(bySize -> new Side(result, Summary.of(bySize, List.of(result))));
+    return new Side(
+        result,
+        name,
+        all.values().contains(base) ? all.withBase(base) : all,
+        Simulation.hasSlowMembers(result));
   }
 
-  private static List<ChangePair> pairs(
-      Side subject, Side reference, Map<Scenario, Scenario> counterparts) {
-    List<ChangePair> pairs = new ArrayList<>();
-    for (HeadlineChange own : known(subject)) {
-      known(reference).stream()
-          .filter(other -> other.scenario().equals(counterparts.get(own.scenario())))
-          .filter(other -> other.base().value().equals(own.base().value()))
-          .filter(other -> other.metric().equals(own.metric()))
-          .findFirst()
-          .ifPresent(other -> pairs.add(new ChangePair(own, other)));
-    }
-    return pairs;
-  }
-
-  /** Omits the changes that mostly show members queueing for the same CPUs. */
-  private static List<HeadlineChange> known(Side side) {
-    return side.summary().headline().changes().stream()
-        .filter(change -> change.decision() != Change.Kind.UNKNOWN)
+  /** Results of the same kind are numbered. The first result is the subject. */
+  private static List<String> names(List<BenchResult> results) {
+    List<String> kinds =
+        IntStream.range(0, results.size()).mapToObj(i -> kind(results.get(i), i == 0)).toList();
+    return IntStream.range(0, kinds.size())
+        .mapToObj(
+            i ->
+                Collections.frequency(kinds, kinds.get(i)) == 1
+                    ? kinds.get(i)
+                    : kinds.get(i)
+                        + " "
+                        + Collections.frequency(kinds.subList(0, i + 1), kinds.get(i)))
         .toList();
+  }
+
+  private static String kind(BenchResult result, boolean subject) {
+    if (result.imported()) {
+      return "imported";
+    }
+    if (Simulation.hasSlowMembers(result)) {
+      return "simulated";
+    }
+    return Results.isLocal(result) && !subject ? "equal members" : "measured";
   }
 }

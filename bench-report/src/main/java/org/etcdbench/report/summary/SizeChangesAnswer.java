@@ -2,94 +2,128 @@ package org.etcdbench.report.summary;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.quorum.MemberChecks;
+import org.etcdbench.report.summary.ChangePair.Loss;
 import org.etcdbench.report.summary.Sentences.Role;
 import org.etcdbench.report.summary.SizeChanges.Side;
 import org.etcdbench.report.util.ChangeFormat;
 import org.etcdbench.report.util.Results;
-import org.etcdbench.report.util.Texts;
 
-/** Says whether the reference's change explains the subject's. */
-public record SizeChangesAnswer(SizeChanges changes) {
-  /** A short name for a result, such as {@code imported}. */
-  public String name(Side side) {
-    if (side.result().imported()) {
-      return "imported";
-    }
-    if (side.result().id().equals(changes.reference().result().id())
-        && Results.isLocal(side.result())) {
-      return simulation().isPresent() ? "simulated" : "equal members";
-    }
-    return side.result().id();
+/**
+ * Says how much of the subject's loss the member count explains, and what could explain the rest.
+ */
+public final class SizeChangesAnswer {
+  /** Writes bear the cost of more members, so they lead unless only other requests need a cause. */
+  private static final Comparator<SizeRow> IMPORTANCE =
+      Comparator.comparing((SizeRow row) -> writes(row) && row.isUnexplained())
+          .thenComparing(row -> row.conclusion().needsOtherCause())
+          .thenComparing(SizeChangesAnswer::writes)
+          .thenComparingDouble(row -> row.subject().slowdown());
+
+  private final SizeChanges changes;
+  private final RowWords words;
+  private final SizeRow lead;
+
+  private final List<SizeRow> focus;
+
+  /** The changes must have a row. */
+  public SizeChangesAnswer(SizeChanges changes) {
+    this.changes = changes;
+    this.words = RowWords.of(changes.subject().result().scenarios(), Set.of(ScenarioKey.MEMBERS));
+    this.lead = changes.rows().stream().max(IMPORTANCE).orElseThrow();
+    this.focus = changes.rows().stream().filter(row -> topic(row).equals(topic(lead))).toList();
   }
 
-  private static String longName(Side side) {
-    return side.result().imported() ? "the imported results" : side.result().id();
+  private static boolean writes(SizeRow row) {
+    return row.subject().row().scenario().writes();
   }
 
-  /** Names a test of the subject, with its target even if no other test has another. */
-  public String test(HeadlineChange change) {
-    List<Scenario> compared =
-        changes.pairs().stream().map(pair -> pair.subject().scenario()).toList();
-    List<ScenarioResult> rows =
-        changes.subject().result().scenarios().stream()
-            .filter(row -> compared.contains(row.scenario()))
-            .toList();
-    ScenarioResult row =
-        rows.stream()
-            .filter(one -> one.scenario().equals(change.scenario()))
-            .findFirst()
-            .orElseThrow();
-    RowWords words = RowWords.of(rows, Set.of(ScenarioKey.MEMBERS));
-    return Texts.join(", ", words.subject(row), words.details(row));
+  private static List<Object> topic(SizeRow row) {
+    HeadlineChange change = row.subject().change();
+    return List.of(
+        RowWords.operation(row.subject().row()),
+        change.other().value(),
+        change.metric(),
+        row.subject().isLoss());
   }
 
-  private Optional<String> simulation() {
-    return Simulation.of(changes.reference().result());
+  /** The rows that the sentences are about, which have the same requests, sizes and direction. */
+  public List<SizeRow> focus() {
+    return focus;
+  }
+
+  /** The conclusion from the pairs that the sentences name. */
+  public SizeRow.Conclusion conclusion() {
+    SizeRow.Conclusion ofPairs = new SizeRow(lead.subject(), telling()).conclusion();
+    // that the member count explains a smaller loss says nothing about a larger one
+    return ofPairs == SizeRow.Conclusion.MEMBER_COUNT ? lead.conclusion() : ofPairs;
   }
 
   public Sentences sentences() {
-    ChangePair main = main();
-    Sentences sentences =
-        new Sentences()
-            .add(Role.ANSWER, subjectSentence(main.subject()))
-            .add(Role.CAUSE, referenceSentence(main))
-            .add(Role.CONDITION, changes.reference().summary().headline().conditions());
-    if (isSlowdown(main) && (main.exceedsReference() || simulation().isPresent())) {
-      sentences.add(Role.NEXT_STEP, MemberChecks.DISKS_AND_DISTANCE);
+    Sentences sentences = new Sentences().add(Role.ANSWER, subjectSentence());
+    List<ChangePair> pairs = telling();
+    if (pairs.size() == 1) {
+      sentences.add(Role.CAUSE, referenceSentence(pairs.get(0), true));
+    } else {
+      sentences.add(Role.CAUSE, conclusionSentence());
+      pairs.forEach(
+          pair -> sentences.add(Role.CONDITION, referenceSentence(pair, pair.share().isPresent())));
     }
-    return sentences;
+    return sentences
+        .add(Role.CONDITION, largerLoss())
+        .add(
+            Role.CONDITION,
+            pairs.stream()
+                .filter(pair -> !pair.reference().sharedCpus())
+                .flatMap(pair -> pair.source().summary().headline().conditions().stream())
+                .distinct()
+                .toList());
   }
 
-  /** Writes bear the cost of more members, and those to the leader come first in a headline. */
-  private ChangePair main() {
-    return changes.pairs().stream()
-        .min(
-            Comparator.comparing((ChangePair pair) -> !pair.subject().scenario().writes())
-                .thenComparing(pair -> !(isSlowdown(pair) && pair.exceedsReference())))
-        .orElseThrow();
+  private String conclusionSentence() {
+    boolean beyondEqual = telling().stream().anyMatch(pair -> pair.share().isPresent());
+    String notCount = "The member count alone does not explain this";
+    return switch (conclusion()) {
+      case NO_LOSS -> "";
+      case MEMBER_COUNT -> "The member count could explain this.";
+      case NOT_MEMBER_COUNT -> notCount + ".";
+      case SLOW_MEMBERS ->
+          beyondEqual ? notCount + ", but slow members could." : "Slow members could explain this.";
+      case MORE_THAN_SIMULATED ->
+          beyondEqual
+              ? notCount + ", and slow members would need longer delays than the simulated ones."
+              : "It would take longer delays than the simulated ones to explain this.";
+      case LESS_THAN_SIMULATED -> "Shorter delays than the simulated ones could explain this.";
+      case UNDECIDED -> "The other results cannot say why.";
+    };
   }
 
-  /** Whether writes are slower with the larger of the two sizes. */
-  private static boolean isSlowdown(ChangePair pair) {
-    HeadlineChange change = pair.subject();
-    boolean grew = change.scenario().members() > Integer.parseInt(change.base().value());
-    boolean lost = change.ratio() < 1 == (change.metric().better() == Metric.Better.HIGHER);
-    return change.scenario().writes() && grew == lost;
+  /** What to check on the subject's cluster; empty unless its writes need another cause. */
+  public Optional<String> check() {
+    return Optional.of(MemberChecks.DISKS_AND_DISTANCE)
+        .filter(
+            any ->
+                writes(lead) && focus.stream().anyMatch(row -> row.conclusion().needsOtherCause()));
   }
 
-  private String subjectSentence(HeadlineChange change) {
+  private String subjectSentence() {
+    HeadlineChange change = lead.subject().change();
+    List<String> amounts =
+        focus.stream()
+            .map(row -> row.subject().change().ratio())
+            .sorted(Comparator.comparingDouble(ratio -> Math.abs(Math.log(ratio))))
+            .map(this::amount)
+            .distinct()
+            .toList();
     return "From "
         + change.base().value()
         + " to "
@@ -97,96 +131,165 @@ public record SizeChangesAnswer(SizeChanges changes) {
         + ", the "
         + change.metric().title()
         + " of "
-        + test(change)
-        + " "
-        + moved(change, "fell", "rose", "")
+        + (focus.size() == 1
+            ? words.of(lead.subject().row())
+            : RowWords.operation(lead.subject().row()))
+        + (change.ratio() < 1 ? " fell by " : " rose by ")
+        + amounts.get(0)
+        + (amounts.size() > 1 ? " to " + amounts.get(amounts.size() - 1) : "")
         + " in "
         + longName(changes.subject())
-        + (change.decision() == Change.Kind.UNCLEAR ? ", which " + ChangeFormat.MEANING : "")
+        + (focus.stream()
+                .allMatch(row -> row.subject().change().change().kind() == Change.Kind.UNCLEAR)
+            ? ", which " + ChangeFormat.MEANING
+            : "")
         + ".";
   }
 
-  private String referenceSentence(ChangePair pair) {
-    BenchResult result = changes.reference().result();
-    String where =
-        simulation()
-            .map(delays -> "With simulated " + delays)
-            .orElse(Results.isLocal(result) ? "With equal members" : "In " + result.id());
-    HeadlineChange change = pair.reference();
-    String amount =
-        change.change().significant() || change.interval().isEmpty()
-            ? moved(change, "falls", "rises", "about ")
-            : "changes by " + change.change().interval();
-    return where + " it " + amount + ", " + conclusion(pair) + ".";
+  /** Such as {@code 75%}, as in the table. */
+  private String amount(double ratio) {
+    return ratio >= Units.MANY_TIMES
+        ? "a factor of " + Units.fixed(ratio, 0)
+        : Units.percent(100 * Math.abs(ratio - 1), 0);
+  }
+
+  private static String longName(Side side) {
+    return side.name().equals("imported") ? "the imported results" : side.result().id();
+  }
+
+  private List<ChangePair> telling() {
+    return changes.references().stream().flatMap(side -> telling(side).stream()).toList();
   }
 
   /**
-   * The size of a simulated delay is arbitrary, so a smaller effect does not rule out its cause.
+   * The pair that says most about a result. With equal members, that is their largest loss that is
+   * still too small. With slow members, it is a loss that they match. Otherwise it is the pair of
+   * the subject's largest loss.
    */
-  private String conclusion(ChangePair pair) {
-    boolean simulated = simulation().isPresent();
-    if (pair.decision() == ChangePair.Decision.UNCLEAR) {
-      return simulated
-          ? "so such members could explain it"
-          : "so the member count could explain it";
-    }
-    if (!pair.exceedsReference()) {
-      return "which is a larger change";
-    }
-    return simulated
-        ? "so it would take longer delays to explain it"
-        : "so the member count alone does not explain it";
+  private Optional<ChangePair> telling(Side side) {
+    List<ChangePair> pairs = focus.stream().flatMap(row -> row.with(side).stream()).toList();
+    Comparator<ChangePair> bySubject =
+        Comparator.comparingDouble(pair -> pair.subject().slowdown());
+    Optional<ChangePair> preferred =
+        side.hasSlowMembers()
+            ? pairs.stream()
+                .filter(pair -> pair.loss() == Loss.SIMILAR || pair.loss() == Loss.SMALLER)
+                .max(bySubject)
+            : pairs.stream()
+                .filter(pair -> pair.loss() == Loss.LARGER)
+                .max(
+                    Comparator.comparing((ChangePair pair) -> !pair.isBound())
+                        .thenComparingDouble(pair -> pair.reference().slowdown()));
+    return preferred.or(() -> pairs.stream().max(bySubject));
   }
 
-  private static String moved(HeadlineChange change, String down, String up, String about) {
-    return (change.ratio() < 1 ? down : up)
-        + " by "
-        + about
-        + Units.percent(100 * Math.abs(change.ratio() - 1), 0);
+  private String referenceSentence(ChangePair pair, boolean withInference) {
+    Side side = pair.source();
+    String where =
+        side.hasSlowMembers()
+            ? "With simulated " + Simulation.of(side.result()).orElseThrow()
+            : Results.isLocal(side.result()) ? "With equal members" : "In " + side.result().id();
+    ScenarioResult row = pair.subject().row();
+    if (pair.isUnknown()) {
+      return where
+          + ", "
+          + Units.count(pair.reference().change().runs(), "run")
+          + " cannot show the change"
+          + (focus.size() == 1 ? "" : " of " + words.of(row))
+          + (pair.isBound() ? ", and the members queued for the same CPUs." : ".");
+    }
+    return where
+        + (focus.size() == 1 ? " it " : ", that of " + words.of(row) + " ")
+        + moves(pair)
+        + (focus.size() == 1 ? "" : " instead of " + amount(pair.subject().change().ratio()))
+        + (withInference && pair.subject().isLoss() ? ", " + inference(pair) : "")
+        + ".";
+  }
+
+  private String moves(ChangePair pair) {
+    HeadlineChange change = pair.reference().change();
+    Optional<Double> bound =
+        pair.reference()
+            .worstRatio()
+            .filter(worst -> pair.reference().slowdown(worst) > 1)
+            .filter(any -> pair.isBound() || !change.change().significant());
+    double ratio = bound.orElse(change.ratio());
+    return (ratio < 1 ? "falls by " : "rises by ")
+        + (bound.isPresent()
+            ? "at most "
+            : change.basis() == HeadlineChange.Basis.ESTIMATED ? "an estimated " : "about ")
+        + amount(ratio);
+  }
+
+  /** The size of a simulated delay is arbitrary, so another effect does not rule out its cause. */
+  private static String inference(ChangePair pair) {
+    boolean slow = pair.source().hasSlowMembers();
+    return switch (pair.loss()) {
+      case LARGER ->
+          pair.share()
+              .map(
+                  share -> "so the member count explains " + share.text() + " of the added latency")
+              .orElse("so it would take longer delays to explain that loss");
+      case SIMILAR, SMALLER ->
+          "so "
+              + (slow
+                  ? pair.loss() == Loss.SIMILAR ? "such members" : "shorter delays"
+                  : "the member count")
+              + " could explain that loss";
+      case UNKNOWN -> "but these members queued for the same CPUs; to decide, use separate --hosts";
+    };
+  }
+
+  /** Keeps a conclusion about a small loss from being taken for one about the whole result. */
+  private Optional<String> largerLoss() {
+    return changes.changes().stream()
+        .max(Comparator.comparingDouble(row -> row.subject().slowdown()))
+        .filter(row -> row.subject().isLoss() && row.pairs().isEmpty())
+        .map(
+            row ->
+                "The largest loss is not compared: "
+                    + row.subject().change().change().format().change()
+                    + " in the "
+                    + row.subject().change().metric().title()
+                    + " of "
+                    + words.of(row.subject().row())
+                    + ", with "
+                    + Units.count(row.subject().row().scenario().members(), "member")
+                    + ".");
   }
 
   /** Invalid rows do not lower the status, because no change is computed from them. */
   public Standing.Badge badge() {
-    if (sides().anyMatch(side -> side.result().status() != BenchResult.Status.COMPLETE)) {
+    if (changes.sides().stream()
+        .anyMatch(side -> side.result().status() != BenchResult.Status.COMPLETE)) {
       return Standing.Badge.PARTIAL;
     }
-    return fewestRuns() < ReliableResult.MIN_RUNS
+    return fewestRuns().getValue() < ReliableResult.MIN_RUNS
         ? Standing.Badge.PRELIMINARY
         : Standing.Badge.RESULT;
   }
 
-  /** Explains the {@link #badge}, and says what was left out. */
+  /** Explains the {@link #badge}. */
   public String reason() {
-    Side fewer =
-        runs(ChangePair::subject) == fewestRuns() ? changes.subject() : changes.reference();
-    String runs =
-        Units.count(fewestRuns(), "run")
-            + " per test in "
-            + longName(fewer)
-            + (fewestRuns() < ReliableResult.MIN_RUNS
-                ? "; a reliable result needs at least " + ReliableResult.MIN_RUNS + "."
-                : ".");
-    long invalid = changes.invalidRows();
-    return Texts.join(
-        " ",
-        badge() == Standing.Badge.PARTIAL ? "One of the results is not complete." : "",
-        runs,
-        invalid == 0
-            ? ""
-            : Units.count(invalid, "invalid measurement")
-                + (invalid == 1 ? " is" : " are")
-                + " left out.");
+    Map.Entry<Side, Integer> fewest = fewestRuns();
+    return (badge() == Standing.Badge.PARTIAL ? "One of the results is not complete. " : "")
+        + (fewest.getKey().result().imported()
+            ? Units.count(fewest.getValue(), "imported run") + " per test"
+            : Units.count(fewest.getValue(), "run")
+                + " per test in "
+                + fewest.getKey().result().id())
+        + (fewest.getValue() < ReliableResult.MIN_RUNS
+            ? "; a reliable result needs at least " + ReliableResult.MIN_RUNS + "."
+            : ".");
   }
 
-  private Stream<Side> sides() {
-    return Stream.of(changes.subject(), changes.reference());
-  }
-
-  private int runs(Function<ChangePair, HeadlineChange> side) {
-    return changes.pairs().stream().map(side).mapToInt(HeadlineChange::runs).min().orElseThrow();
-  }
-
-  private int fewestRuns() {
-    return Math.min(runs(ChangePair::subject), runs(ChangePair::reference));
+  /** The result with the fewest runs behind the sentences, and their number. */
+  private Map.Entry<Side, Integer> fewestRuns() {
+    return Stream.concat(
+            focus.stream().map(row -> Map.entry(changes.subject(), row.subject().change().runs())),
+            telling().stream()
+                .map(pair -> Map.entry(pair.source(), pair.reference().change().runs())))
+        .min(Map.Entry.comparingByValue())
+        .orElseThrow();
   }
 }

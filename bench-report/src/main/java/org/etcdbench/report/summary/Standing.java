@@ -30,6 +30,11 @@ public record Standing(
     return new Standing(badge, reason, next.map(ResultCommand::text).orElse(""), next.orElse(null));
   }
 
+  /** Returns a copy whose reason ends with this sentence. */
+  Standing withSentence(String sentence) {
+    return new Standing(badge, reason + " " + sentence, command, suggestion);
+  }
+
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof Standing that

@@ -40,7 +40,10 @@ public final class Standings {
 
   /** Determines the standing. */
   static Standing of(List<BenchResult> results, List<TestRow> tests, HeadlineRuns headline) {
-    Standing standing = withResumedStops(ofAll(results, tests, headline), results);
+    Optional<String> impossible = ImpossibleRows.leftOut(results, tests);
+    Standing ofRuns = ofAll(results, tests, headline, impossible.isPresent());
+    Standing standing =
+        withResumedStops(impossible.map(ofRuns::withSentence).orElse(ofRuns), results);
     boolean beforeAndAfter =
         results.size() > 1
             && results.stream().allMatch(result -> result.environment().existingCluster());
@@ -95,7 +98,10 @@ public final class Standings {
   }
 
   private static Standing ofAll(
-      List<BenchResult> results, List<TestRow> tests, HeadlineRuns headline) {
+      List<BenchResult> results,
+      List<TestRow> tests,
+      HeadlineRuns headline,
+      boolean invalidLeftOut) {
     BenchResult last = results.get(results.size() - 1);
     List<Figures> measured =
         tests.stream()
@@ -120,7 +126,7 @@ public final class Standings {
     if (measured.isEmpty()) {
       return nothingMeasured(results);
     }
-    if (tests.stream().anyMatch(test -> !bad(test).isEmpty())) {
+    if (!invalidLeftOut && tests.stream().anyMatch(test -> !bad(test).isEmpty())) {
       return invalidStanding(results, tests, headline.separateRuns());
     }
     if (!omissions(results).isEmpty()) {

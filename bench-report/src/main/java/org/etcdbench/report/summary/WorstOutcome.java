@@ -188,7 +188,9 @@ record WorstOutcome(
         ChangeClauses.side(comparison, loss.base().value(), loss.other().value())
             + ChangeClauses.figures(loss, Setback.name(test))
             + RunSentences.inParentheses(Setback.conditions(test))
-            + (loss.change().significant() ? "" : ", which " + ChangeFormat.MEANING));
+            + (loss.change().significant() || loss.change().beyondNoise()
+                ? ""
+                : ", which " + ChangeFormat.MEANING));
   }
 
   private Headline.Line line(HeadlineChange loss) {

@@ -56,7 +56,7 @@ public final class HeadlineChart {
   }
 
   public static IntervalChart.Row row(String label, Change change) {
-    return row(label, change, call(change).word());
+    return row(label, change, change.beyondNoise() ? "one run" : call(change).word());
   }
 
   private static IntervalChart.Row row(String label, Change change, String verdict) {

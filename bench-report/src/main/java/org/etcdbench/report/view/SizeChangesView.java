@@ -1,56 +1,66 @@
 package org.etcdbench.report.view;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.util.Units;
 import org.etcdbench.core.util.Words;
-import org.etcdbench.report.chart.IntervalChart;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.doc.Block;
-import org.etcdbench.report.doc.ChangeCells;
 import org.etcdbench.report.doc.Document;
-import org.etcdbench.report.doc.Figure;
-import org.etcdbench.report.doc.Table;
-import org.etcdbench.report.doc.Table.Cell;
-import org.etcdbench.report.doc.Table.Head;
-import org.etcdbench.report.summary.Change;
-import org.etcdbench.report.summary.ChangePair;
 import org.etcdbench.report.summary.HeadlineChange;
 import org.etcdbench.report.summary.Sentences;
 import org.etcdbench.report.summary.SizeChanges;
 import org.etcdbench.report.summary.SizeChangesAnswer;
-import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.SizeGap;
+import org.etcdbench.report.util.Groups;
 import org.etcdbench.report.util.Texts;
+import org.etcdbench.report.view.detail.OmissionView;
 
-/** The first screen of a comparison of changes: the answer, and both changes for each test. */
+/**
+ * The first screen of a comparison of changes: the answer, each test's changes, and what is left
+ * out.
+ */
 public final class SizeChangesView {
+  /** A terminal summary names this many rows for each reason. */
+  private static final int MAX_NAMED = 3;
+
+  /** How much a terminal summary shows, from the longest to the shortest. */
+  private enum Length {
+    ALL,
+    WITHOUT_INTERVALS,
+    WITHOUT_CHECK,
+    WITHOUT_SOURCES
+  }
+
   private final SizeChanges changes;
   private final SizeChangesAnswer answer;
-  private final String subject;
-  private final String reference;
+  private final SizeChangesTable table;
 
   private SizeChangesView(SizeChanges changes) {
     this.changes = changes;
     this.answer = new SizeChangesAnswer(changes);
-    this.subject = answer.name(changes.subject());
-    this.reference = answer.name(changes.reference());
+    this.table = new SizeChangesTable(changes);
   }
 
+  /** The changes must have a row. */
   public static Document of(SizeChanges changes) {
     return new SizeChangesView(changes).document();
   }
 
   private Document document() {
     Sentences sentences = answer.sentences();
-    Block chart = new Block.Graphic(this::chart, List.of());
-    List<String> sizes = summary().values();
+    List<Block> full =
+        List.of(
+            new Block.Graphic(() -> table.chart(answer.focus()), List.of()),
+            table.table(true, table.hasShares()),
+            new Block.Prose(Texts.join(" ", shareNote(), table.legend(false), sources())),
+            new Block.Prose(answer.check().orElse("")),
+            new Block.Prose(String.join(" ", gaps(changes, Integer.MAX_VALUE))));
     return Document.of(
-        "etcd: change from "
-            + sizes.get(0)
-            + " to "
-            + Words.list(sizes.subList(1, sizes.size()))
-            + " members in two results",
+        title(),
         List.of(
             new Block.Answer(
                 AnswerView.tone(answer.badge()),
@@ -58,96 +68,93 @@ public final class SizeChangesView {
                 sentences.opening(),
                 sentences.conditions(),
                 List.of(),
-                List.of(chart),
-                sentences.explanation(),
+                List.of(),
+                List.of(),
                 answer.reason(),
                 ""),
-            new Block.Graphic(List::of, List.of(table())),
-            new Block.Prose(note()),
-            new Block.Facts(SummaryView.warnings(changes.reference().summary()))));
-  }
-
-  private Summary summary() {
-    return changes.subject().summary();
-  }
-
-  private String metric() {
-    return Texts.common(changes.pairs().stream().map(pair -> pair.subject().metric().title()));
-  }
-
-  private String load() {
-    return Texts.common(changes.pairs().stream().map(pair -> pair.subject().load()));
-  }
-
-  private String label(ChangePair pair) {
-    HeadlineChange change = pair.subject();
-    return Texts.join(
-        ", ",
-        RowWords.capitalized(answer.test(change)),
-        load().isEmpty() ? change.load() : "",
-        summary().values().size() > 2 ? SummaryLabels.value(summary(), change.other().value()) : "",
-        metric().isEmpty() ? change.metric().title() : "");
-  }
-
-  /** The chart's figures, for formats that have no charts. */
-  private Table table() {
-    List<Head> heads = new ArrayList<>(List.of(Head.text("")));
-    List<Function<ChangePair, Cell>> columns = new ArrayList<>();
-    columns.add(pair -> Cell.of(label(pair)));
-    addColumns(subject, pair -> pair.subject().change(), heads, columns);
-    addColumns(reference, pair -> pair.reference().change(), heads, columns);
-    List<Table.Line> lines =
-        changes.pairs().stream()
-            .map(
-                pair ->
-                    new Table.Line(false, columns.stream().map(cell -> cell.apply(pair)).toList()))
-            .toList();
-    String legend =
-        ChangeCells.legend(
-                changes.pairs().stream()
-                    .flatMap(pair -> Stream.of(pair.subject().change(), pair.reference().change())))
-            .orElse("");
-    return new Table(title(), legend, heads, List.of(new Table.Body("", lines)));
-  }
-
-  private void addColumns(
-      String name,
-      Function<ChangePair, Change> side,
-      List<Head> heads,
-      List<Function<ChangePair, Cell>> columns) {
-    heads.add(Head.figures("change").under(name));
-    columns.add(side.andThen(ChangeCells::of));
-    if (changes.pairs().stream().map(side).anyMatch(change -> !change.interval().isEmpty())) {
-      heads.add(Head.figures("95% interval").under(name).asOptional());
-      columns.add(side.andThen(change -> Cell.of(change.interval())));
-    }
+            new Block.Fitted(full, Length.values().length, i -> brief(Length.values()[i])),
+            new Block.Facts(warnings())));
   }
 
   private String title() {
-    return Texts.join(", ", Texts.join(" in ", "Change", metric()), load());
+    List<HeadlineChange> all = changes.rows().stream().map(row -> row.subject().change()).toList();
+    return "etcd: change from "
+        + all.get(0).base().value()
+        + " to "
+        + Words.list(
+            all.stream()
+                .map(one -> one.scenario().members())
+                .distinct()
+                .sorted()
+                .map(String::valueOf)
+                .toList())
+        + " members in "
+        + Units.count(changes.sides().size(), "result");
   }
 
-  private String note() {
-    boolean estimated =
-        changes.pairs().stream()
-            .anyMatch(pair -> pair.reference().basis() == HeadlineChange.Basis.ESTIMATED);
-    String source = changes.reference().result().id();
-    return Texts.join(
-        " ",
-        "The results are from different machines, so only their changes are compared.",
-        source.equals(reference)
-            ? ""
-            : "\"" + reference + "\" is " + (estimated ? "estimated from " : "") + source + ".");
-  }
-
-  private List<Block> chart() {
-    List<IntervalChart.Row> rows = new ArrayList<>();
-    for (ChangePair pair : changes.pairs()) {
-      rows.add(HeadlineChart.row(label(pair) + ": " + subject, pair.subject().change()));
-      rows.add(HeadlineChart.row(label(pair) + ": " + reference, pair.reference().change()));
-    }
-    String title = title() + " (95% confidence interval)";
+  private List<Block> brief(Length length) {
+    // a terminal has no room for them beside a third result
+    boolean shares = table.hasShares() && changes.references().size() == 1;
     return List.of(
-        new Block.Plots(List.of(Figure.of(new IntervalChart(title, 0, rows), "headline"))));
+        table.table(length == Length.ALL, shares),
+        new Block.Prose(
+            Texts.join(
+                " ",
+                table.legend(shares),
+                length == Length.WITHOUT_SOURCES ? "" : sources(),
+                String.join(" ", gaps(changes)))),
+        new Block.Prose(
+            answer.check().filter(any -> length.compareTo(Length.WITHOUT_CHECK) < 0).orElse("")));
+  }
+
+  private String shareNote() {
+    return table.hasShares()
+        ? SizeChangesTable.SHARE
+            + " For example, half the throughput adds 100% to the latency, and a quarter adds 300%."
+        : "";
+  }
+
+  private String sources() {
+    return Stream.concat(
+            Stream.of("The machines differ, so only changes are compared."),
+            changes.sides().stream()
+                .filter(side -> !side.name().equals("imported"))
+                .map(side -> "\"" + side.name() + "\" is " + side.result().id() + "."))
+        .collect(Collectors.joining(" "));
+  }
+
+  private List<Block.Fact> warnings() {
+    boolean several = changes.references().size() > 1;
+    return changes.references().stream()
+        .flatMap(
+            side ->
+                side.summary().warnings().stream()
+                    .map(
+                        text ->
+                            new Block.Fact(
+                                "Warning" + (several ? " (" + side.name() + ")" : ""), text)))
+        .toList();
+  }
+
+  /** A sentence for each reason why rows are not compared, which names the first of them. */
+  public static List<String> gaps(SizeChanges changes) {
+    return gaps(changes, MAX_NAMED);
+  }
+
+  private static List<String> gaps(SizeChanges changes, int maxNamed) {
+    boolean twoSizes = changes.subject().bySize().values().size() == 2;
+    RowWords words =
+        RowWords.of(
+            changes.subject().result().scenarios(),
+            twoSizes ? Set.of(ScenarioKey.MEMBERS) : Set.of());
+    return Groups.map(
+        changes.gaps(),
+        SizeGap::why,
+        (why, gaps) ->
+            "Not compared ("
+                + why
+                + "): "
+                + OmissionView.listed(
+                    gaps.stream().map(gap -> words.of(gap.row())).toList(), maxNamed));
   }
 }

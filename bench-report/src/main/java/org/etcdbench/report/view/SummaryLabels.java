@@ -153,8 +153,7 @@ final class SummaryLabels {
   /** Whether a table has several changes, and each of them may be noise. */
   static boolean decidesNothing(List<Change> changes) {
     List<Change> known = changes.stream().filter(one -> one.kind() != Change.Kind.UNKNOWN).toList();
-    return known.size() > 1
-        && known.stream().allMatch(one -> one.printedAsNumber() && !one.significant());
+    return known.size() > 1 && known.stream().allMatch(Change::mayBeNoise);
   }
 
   /** The title of a table of measurements that {@link #decidesNothing}. */

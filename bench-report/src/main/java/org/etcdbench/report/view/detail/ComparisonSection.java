@@ -46,7 +46,8 @@ public final class ComparisonSection {
         : new Section("comparison", "All metrics", "", blocks);
   }
 
-  private static Block table(ReportContext context) {
+  /** The figures and changes of all tests. */
+  public static Block table(ReportContext context) {
     RowTable table = new RowTable(context);
     table.texts(
         Head.figures(FigureColumn.OFFERED.heading(), "scheduled requests per second"),

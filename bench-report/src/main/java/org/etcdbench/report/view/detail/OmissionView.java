@@ -56,7 +56,9 @@ public final class OmissionView {
     List<String> paragraphs =
         new ArrayList<>(
             Groups.map(
-                omissions, this::heading, (heading, some) -> paragraph(heading, some, maxNamed)));
+                omissions,
+                this::heading,
+                (heading, some) -> heading + " " + listed(names(some), maxNamed)));
     otherKeys().ifPresent(paragraphs::add);
     return paragraphs;
   }
@@ -74,13 +76,12 @@ public final class OmissionView {
     return blocks;
   }
 
-  private String paragraph(String heading, List<Omission> some, int maxNamed) {
-    int named = some.size() > maxNamed ? maxNamed - 1 : some.size();
-    return heading
-        + " "
-        + String.join("; ", names(some.subList(0, named)))
-        + (named < some.size()
-            ? "; and " + (some.size() - named) + " more, which --full lists."
+  /** Ends a sentence with the first of these tests, and the number of the others. */
+  public static String listed(List<String> names, int maxNamed) {
+    int named = names.size() > maxNamed ? maxNamed - 1 : names.size();
+    return String.join("; ", names.subList(0, named))
+        + (named < names.size()
+            ? "; and " + (names.size() - named) + " more, which --full lists."
             : ".");
   }
 
