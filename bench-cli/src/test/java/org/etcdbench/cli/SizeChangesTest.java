@@ -305,6 +305,36 @@ class SizeChangesTest {
     CliRun.runBare((command.replace("N/N", "8/8") + " --dry-run").split(" ")).endsWith(ExitCode.OK);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "rate, latency_mean_ms, run quick -p rate=100 --runs 5",
+    "clients, latency_p99_ms, run quick -p member-cpus=shared --runs 5"
+  })
+  void aLatencyThatDoesNotFollowFromThroughputIsMeasuredWithoutAQuota(
+      String load, String figure, String command) throws IOException {
+    Path table =
+        csv(
+            "members,operation,target," + load + "," + figure,
+            "3,put,leader,100,2",
+            "7,put,leader,100,9");
+
+    assertThat(suggestedRuns(table)).containsExactly(command);
+  }
+
+  @Test
+  void theConclusionIsUndecidedWhileTheLargestLossHasNoCounterpart() throws IOException {
+    String table =
+        imported(
+            table(
+                "3,put,leader,100,100,256,1000",
+                "5,put,leader,100,100,256,100",
+                "7,put,leader,100,100,256,900"));
+    JsonNode json = json(table, QUICK);
+
+    assertThat(json.at("/size_changes/0/conclusion").asText()).isEqualTo("member_count");
+    assertThat(json.get("size_conclusion").asText()).isEqualTo("undecided");
+  }
+
   @Test
   void importSuggestsTheRunForItsLargestLoss() throws IOException {
     String three = "3,put,leader,100,100,256,14200";

@@ -221,9 +221,7 @@ public final class CompareCommand implements Callable<Integer> {
       refused(
           "not comparable: the machines differ, so only changes between cluster sizes can be compared, and the results have none in common",
           SizeChangesView.gaps(changes),
-          advice.isEmpty()
-              ? List.of("Measure a valid test of the imported result at the same sizes.")
-              : advice);
+          advice.isEmpty() ? List.of(SizeAdvice.withoutCommand(changes)) : advice);
       return ExitCode.NOT_COMPARABLE;
     }
     ImportLimits.warnings(comparison, results).forEach(this::warn);

@@ -11,11 +11,11 @@ import org.etcdbench.core.profile.ProfileException;
 import org.etcdbench.core.profile.ProfileOverride;
 import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.util.BuiltInProfiles;
 import org.etcdbench.report.compare.ClosestTests;
+import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.ReliableResult;
 import org.etcdbench.report.summary.TestChange;
 
@@ -54,9 +54,13 @@ final class CounterpartRun {
   static Optional<String> withEqualMembers(TestChange change, boolean undecided) {
     // quick gives light loads two runs, which cannot decide anything
     boolean heavy = change.row().clients().isPresent() && change.row().scenario().saturates();
-    return new CounterpartRun("quick", change)
-        .arguments()
-        .map(text -> text + (undecided || !heavy ? " --runs " + ReliableResult.MIN_RUNS : ""));
+    // a percentile does not follow from throughput, and the pauses of a quota would dominate it
+    boolean percentile =
+        !Set.of(Metrics.QPS, Metrics.LATENCY_MEAN).contains(change.change().metric());
+    String options =
+        (percentile ? " -p member-cpus=shared" : "")
+            + (undecided || percentile || !heavy ? " --runs " + ReliableResult.MIN_RUNS : "");
+    return new CounterpartRun("quick", change).arguments().map(text -> text + options);
   }
 
   /** Like {@link #withEqualMembers}, with slow disks on the added members. */
@@ -64,8 +68,13 @@ final class CounterpartRun {
     return new CounterpartRun(SLOW_MEMBERS, change).arguments();
   }
 
+  /** Whether the command has a placeholder for the number of clients. */
+  static boolean lacksClients(ScenarioResult row) {
+    return row.clients().isEmpty() && row.key(ScenarioKey.RATE).isEmpty();
+  }
+
   private Optional<String> arguments() {
-    if (builtIn.isEmpty() || !(row.scenario().load() instanceof ClosedLoad)) {
+    if (builtIn.isEmpty()) {
       return Optional.empty();
     }
     Optional<String> clients = row.key(ScenarioKey.CLIENTS);
@@ -106,7 +115,10 @@ final class CounterpartRun {
       // etcd's benchmark spreads its connections over all endpoints unless told otherwise
       settings.add("target=" + row.key(ScenarioKey.TARGET).orElse("all"));
     }
-    if (otherLoad) {
+    if (row.key(ScenarioKey.RATE).isPresent()) {
+      Stream.of(ScenarioKey.RATE, ScenarioKey.CONNS)
+          .forEach(key -> row.key(key).ifPresent(value -> settings.add(key.label() + "=" + value)));
+    } else if (otherLoad) {
       settings.add("load=" + row.key(ScenarioKey.CONNS).orElse(clients) + "/" + clients);
     }
     List<ScenarioKey> sizes =

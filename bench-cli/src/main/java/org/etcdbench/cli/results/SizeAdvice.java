@@ -51,7 +51,7 @@ public final class SizeAdvice {
           Stream.concat(earlier.stream(), Stream.of(Path.of(ResultFolder.DEFAULT, LatestLink.NAME)))
               .map(path -> ShellWords.quoted(path.toString()))
               .collect(Collectors.joining(" ", indented + " compare ", "")));
-      if (row.subject().row().clients().isEmpty()) {
+      if (CounterpartRun.lacksClients(row.subject().row())) {
         lines.add(
             "Replace "
                 + CounterpartRun.UNKNOWN_CLIENTS
@@ -100,6 +100,13 @@ public final class SizeAdvice {
                     .filter(step -> step.row().pairs().stream().noneMatch(SizeAdvice::isSimulated))
                     .map(step -> step.lines(SLOW, kept(changes, false, paths), program)))
         .orElse(List.of());
+  }
+
+  /** What to do if nothing can be compared, and no built-in profile can help. */
+  static String withoutCommand(SizeChanges changes) {
+    return changes.changes().isEmpty()
+        ? "Import a table in which one valid test has two sizes."
+        : "Run a profile that has one of these tests, with the same sizes in --members.";
   }
 
   private static boolean isSimulated(ChangePair pair) {

@@ -65,7 +65,11 @@ public final class SizeChangesAnswer {
   public SizeRow.Conclusion conclusion() {
     SizeRow.Conclusion ofPairs = new SizeRow(lead.subject(), telling()).conclusion();
     // that the member count explains a smaller loss says nothing about a larger one
-    return ofPairs == SizeRow.Conclusion.MEMBER_COUNT ? lead.conclusion() : ofPairs;
+    SizeRow.Conclusion known =
+        ofPairs == SizeRow.Conclusion.MEMBER_COUNT ? lead.conclusion() : ofPairs;
+    boolean allClear =
+        known == SizeRow.Conclusion.MEMBER_COUNT || known == SizeRow.Conclusion.NO_LOSS;
+    return allClear && largerLoss().isPresent() ? SizeRow.Conclusion.UNDECIDED : known;
   }
 
   public Sentences sentences() {
@@ -117,11 +121,13 @@ public final class SizeChangesAnswer {
 
   private String subjectSentence() {
     HeadlineChange change = lead.subject().change();
+    boolean inMultiples =
+        focus.stream().anyMatch(row -> row.subject().change().ratio() >= Units.MANY_TIMES);
     List<String> amounts =
         focus.stream()
             .map(row -> row.subject().change().ratio())
             .sorted(Comparator.comparingDouble(ratio -> Math.abs(Math.log(ratio))))
-            .map(this::amount)
+            .map(ratio -> inMultiples ? Units.multiple(ratio) : amount(ratio))
             .distinct()
             .toList();
     return "From "
@@ -134,7 +140,7 @@ public final class SizeChangesAnswer {
         + (focus.size() == 1
             ? words.of(lead.subject().row())
             : RowWords.operation(lead.subject().row()))
-        + (change.ratio() < 1 ? " fell by " : " rose by ")
+        + (change.ratio() < 1 ? " fell by " : inMultiples ? " rose " : " rose by ")
         + amounts.get(0)
         + (amounts.size() > 1 ? " to " + amounts.get(amounts.size() - 1) : "")
         + " in "
@@ -147,9 +153,9 @@ public final class SizeChangesAnswer {
   }
 
   /** Such as {@code 75%}, as in the table. */
-  private String amount(double ratio) {
+  private static String amount(double ratio) {
     return ratio >= Units.MANY_TIMES
-        ? "a factor of " + Units.fixed(ratio, 0)
+        ? Units.multiple(ratio)
         : Units.percent(100 * Math.abs(ratio - 1), 0);
   }
 

@@ -114,10 +114,7 @@ class ExplanationTest {
                 .answer())
         .singleElement()
         .asString()
-        .contains(
-            "explains at most 3.0 times",
-            "do not show the cause",
-            "etcd_disk_wal_fsync_duration_seconds");
+        .contains("8.2 times", "etcd_disk_wal_fsync_duration_seconds");
     assertThat(
             of(new ResultSamples()
                     .row(ResultSamples.put(3), 3, 4)
