@@ -50,17 +50,26 @@ class CommandJsonTest {
   @Test
   void compareKeepsItsFields() throws IOException {
     String capacity = STORED + "e668f1c/capacity";
-    String table = Repo.root().resolve("docs/examples/hand-made-table.md").toString();
-    Path imported = directory.resolve("imported");
-    CliRun.runBare("import", table, "--out", imported.toString()).endsWith(ExitCode.OK);
+    Path twoSizes = Repo.root().resolve("docs/examples/hand-made-table.md");
+    Path oneSize =
+        Files.writeString(
+            directory.resolve("one-size.csv"),
+            "members,operation,target,clients,qps\n3,put,leader,100,900");
 
     new JsonContract("compare", "comparison.json")
         .requireMetBy(
             json("compare", copyOf(REFERENCE)),
             json("compare", copyOf(REFERENCE), "--by", "consistency"),
-            json("compare", Repo.list(imported).get(0).toString(), copyOf(REFERENCE)),
+            json("compare", imported(twoSizes), copyOf(REFERENCE)),
+            json("compare", imported(oneSize), copyOf(REFERENCE)),
             json("compare", copyOf(capacity), copyOf(capacity)),
             json("compare", withFlag("2026-01-01", "--a"), withFlag("2026-01-02", "--b")));
+  }
+
+  private String imported(Path table) throws IOException {
+    Path out = Files.createTempDirectory(directory, "imported");
+    CliRun.runBare("import", table.toString(), "--out", out.toString()).endsWith(ExitCode.OK);
+    return Repo.list(out).get(0).toString();
   }
 
   private String withFlag(String day, String flag) throws IOException {
