@@ -170,6 +170,10 @@ public final class CompareCommand implements Callable<Integer> {
     if (capacities) {
       return compareCapacities(results);
     }
+    return compareFigures(comparison, results);
+  }
+
+  private int compareFigures(Comparison comparison, List<BenchResult> results) {
     List<PredictionCheck> checks =
         results.size() == 2
             ? PredictionStore.check(

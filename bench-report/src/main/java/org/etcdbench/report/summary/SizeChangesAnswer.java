@@ -32,7 +32,6 @@ public final class SizeChangesAnswer {
   private final SizeChanges changes;
   private final RowWords words;
   private final SizeRow lead;
-
   private final List<SizeRow> focus;
 
   /** The changes must have a row. */
@@ -220,10 +219,9 @@ public final class SizeChangesAnswer {
             .filter(worst -> pair.reference().slowdown(worst) > 1)
             .filter(any -> pair.isBound() || !change.change().significant());
     double ratio = bound.orElse(change.ratio());
+    String about = change.basis() == HeadlineChange.Basis.ESTIMATED ? "an estimated " : "about ";
     return (ratio < 1 ? "falls by " : "rises by ")
-        + (bound.isPresent()
-            ? "at most "
-            : change.basis() == HeadlineChange.Basis.ESTIMATED ? "an estimated " : "about ")
+        + (bound.isPresent() ? "at most " : about)
         + amount(ratio);
   }
 
@@ -236,14 +234,14 @@ public final class SizeChangesAnswer {
               .map(
                   share -> "so the member count explains " + share.text() + " of the added latency")
               .orElse("so it would take longer delays to explain that loss");
-      case SIMILAR, SMALLER ->
-          "so "
-              + (slow
-                  ? pair.loss() == Loss.SIMILAR ? "such members" : "shorter delays"
-                  : "the member count")
-              + " could explain that loss";
+      case SIMILAR -> couldExplain(slow ? "such members" : "the member count");
+      case SMALLER -> couldExplain(slow ? "shorter delays" : "the member count");
       case UNKNOWN -> "but these members queued for the same CPUs; to decide, use separate --hosts";
     };
+  }
+
+  private static String couldExplain(String cause) {
+    return "so " + cause + " could explain that loss";
   }
 
   /** Keeps a conclusion about a small loss from being taken for one about the whole result. */

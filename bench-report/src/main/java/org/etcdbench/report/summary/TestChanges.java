@@ -75,9 +75,10 @@ public final class TestChanges {
 
   private TestChange change(KeyFigure figure) {
     ScenarioResult row = figure.source().row().result();
+    // the interval of an estimate depends on the other figures that it is reported with
+    boolean inHeadline = figure.source().modeled() && headline.contains(figure);
     HeadlineChange change =
-        new HeadlineChanges(
-                effects, differences, headline.contains(figure) ? headline : List.of(figure))
+        new HeadlineChanges(effects, differences, inHeadline ? headline : List.of(figure))
             .of(figure, name(row), words.loadAlone(row));
     // a headline withholds the interval of members that queued for CPUs, but it is still a bound
     return change.decision() == Change.Kind.UNKNOWN
