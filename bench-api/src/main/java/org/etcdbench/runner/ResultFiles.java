@@ -2,6 +2,7 @@ package org.etcdbench.runner;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -9,6 +10,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.result.store.Summaries;
+import org.etcdbench.report.export.UsualTest;
 import org.etcdbench.report.format.ReportFormat;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.util.Printable;
@@ -78,7 +80,11 @@ public final class ResultFiles {
 
   private static void writeReports(BenchResult result, ResultStore store) throws IOException {
     StoredSeries series = StoredSeries.open(store.directory());
-    List<ReportFormat> formats = NAMES.stream().map(ReportFormats::byName).toList();
+    List<ReportFormat> formats = new ArrayList<>();
+    NAMES.forEach(name -> formats.add(ReportFormats.byName(name)));
+    if (UsualTest.produced(result)) {
+      formats.add(ReportFormats.TABLE);
+    }
     Set<String> beside = store.ownFiles();
     formats.forEach(format -> beside.add(format.fileName()));
     for (ReportFormat format : formats) {

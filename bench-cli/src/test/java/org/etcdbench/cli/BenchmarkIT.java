@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.etcd.jetcd.api.Permission;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -357,11 +358,13 @@ class BenchmarkIT {
   }
 
   @Test
-  void theTableHasTheColumnsOfAHandMadeOne() {
-    List<String> lines = completes("table --total=20").out().lines().toList();
+  void theTableIsSavedAndReportPrintsItAgain() {
+    String table = completes("table --total=20").out();
+    Path saved = results().resolve("latest");
 
-    assertThat(lines).hasSize(2 + 7);
-    assertThat(lines.get(0)).contains("Requests", "Clients", "Mean latency (ms)", "QPS");
+    assertThat(table.lines().filter(line -> line.startsWith("|"))).hasSize(2 + 7);
+    assertThat(saved.resolve("table.md")).content(StandardCharsets.UTF_8).isEqualTo(table);
+    assertThat(CliRun.runBare("report", saved.toString()).out()).isEqualTo(table);
     assertThat(latest().scenarios()).hasSize(7).allMatch(row -> row.requests() == 20);
   }
 

@@ -74,6 +74,7 @@ class HelpTest {
     "run -h, run-brief",
     "benchmark -h, benchmark-brief",
     "benchmark put -h, benchmark-put-brief",
+    "benchmark table -h, benchmark-table-brief",
     "disturb --help, disturb"
   })
   void printsTheGoldenPage(String line, String name) throws IOException {

@@ -66,6 +66,9 @@ public final class BenchmarkHelp {
   private static final Set<Flag> TABLE_FLAGS =
       Set.of(Flag.TOTAL, Flag.KEY_SIZE, Flag.VAL_SIZE, Flag.KEY_SPACE_SIZE);
 
+  private static final String TABLE_ENDPOINTS =
+      "Benchmark all members of the cluster at these client URLs. One URL is enough. Keys are written only under /etcd-bench/, and deleted afterwards.";
+
   private static final List<Row> RANGE_ARGUMENTS =
       List.of(
           new Row("KEY", "Key to read, or the first key of a range."),
@@ -162,8 +165,13 @@ public final class BenchmarkHelp {
             : Optional.empty();
       }
     }
+    if (topic.isTable() && name.equals("--endpoints")) {
+      return Optional.of(
+          new OptionHelp(option.group(), option.names(), option.argument(), TABLE_ENDPOINTS));
+    }
     boolean used =
         switch (name) {
+          case "--cluster-members" -> !topic.isTable();
           case "--keep", "--remove-leftovers", "--allow-growth" ->
               topic.subcommand() != Subcommand.RANGE;
           case "--allow-large-range" ->

@@ -1,6 +1,7 @@
 package org.etcdbench.cli.benchmark;
 
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.etcdbench.cli.console.CommandOutput;
@@ -16,7 +17,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.imports.benchmark.Flag;
 import org.etcdbench.imports.benchmark.Subcommand;
-import org.etcdbench.imports.benchmark.TestTable;
+import org.etcdbench.report.export.UsualTest;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.runner.RunOutcome;
@@ -73,7 +74,9 @@ final class BenchmarkRun {
     if (Verbosity.verbose(session.command())) {
       progress.printSteps();
     }
-    layout.ifPresent(any -> progress.omitFigures());
+    if (output == Output.ORIGINAL || output == Output.TABLE) {
+      progress.omitFigures();
+    }
     return session.run(runner, CommandListener.of(session, progress, printer(session))).get(0);
   }
 
@@ -105,16 +108,18 @@ final class BenchmarkRun {
       out.flush();
       conclusion.facts().forEach(text -> err.println("# " + text));
       conclusion.warnings(summary).forEach(text -> err.println("# " + text));
+      savedTable(outcome).ifPresent(file -> err.println("# Table: " + file));
       return;
     }
     if (output == Output.JSON) {
       CommandOutput.print(session.command(), to -> ReportFormats.byName("json").write(result, to));
     } else if (output == Output.TABLE) {
-      out.print(TestTable.of(result));
+      CommandOutput.print(session.command(), to -> ReportFormats.TABLE.write(result, to));
     }
     out.flush();
     conclusion.lines().forEach(text -> err.println("# " + text));
     outcome.directory().ifPresent(saved -> err.println("# Result: " + saved));
+    savedTable(outcome).ifPresent(file -> err.println("# Table: " + file));
     if (perfdash && !result.valid()) {
       err.println("# WARNING: No perfdash file was written, because the result is not valid");
     } else if (perfdash) {
@@ -122,5 +127,12 @@ final class BenchmarkRun {
           .write(result)
           .forEach(file -> err.println("# Perfdash: " + file));
     }
+  }
+
+  private static Optional<Path> savedTable(RunOutcome outcome) {
+    return outcome
+        .directory()
+        .filter(any -> UsualTest.produced(outcome.result()) && outcome.saveErrors().isEmpty())
+        .map(saved -> saved.resolve(ReportFormats.TABLE.fileName()));
   }
 }

@@ -18,6 +18,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.export.UsualTest;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -135,10 +136,12 @@ record Conclusion(BenchResult result, boolean keep, String program) {
                   .max()
                   .orElse(0)
               / Units.NS_PER_MS;
+      String more = "send more requests: " + Units.time(ms) + " is too short for stable figures";
+      if (followsAnnouncedTable()) {
+        return ms < BRIEF_MS ? "1 run; " + more : "1 run";
+      }
       return "1 run; add --runs=5 for confidence intervals"
-          + (ms < BRIEF_MS
-              ? ", and send more requests: " + Units.time(ms) + " is too short for stable figures"
-              : "");
+          + (ms < BRIEF_MS ? ", and " + more : "");
     }
     if (result.scenarios().stream().filter(one -> !one.scenario().partOfAnother()).count() > 1) {
       return row.runCount() + " runs; the error is half of the 95% confidence interval";
@@ -146,6 +149,11 @@ record Conclusion(BenchResult result, boolean keep, String program) {
     String figures =
         printedFigures(row).flatMap(Optional::stream).collect(Collectors.joining("; "));
     return row.runCount() + " runs: " + figures + " (95% confidence)";
+  }
+
+  /** That announcement has advised more runs, and described the cleanup. */
+  private boolean followsAnnouncedTable() {
+    return result.environment().existingCluster() && UsualTest.produced(result);
   }
 
   private Stream<Optional<String>> printedFigures(ScenarioResult test) {
@@ -205,6 +213,8 @@ record Conclusion(BenchResult result, boolean keep, String program) {
     }
     boolean left =
         Results.runs(result).anyMatch(one -> Results.has(one.findings(), Finding.Code.LEFT_BEHIND));
-    return left ? length : length + "; they are deleted unless you add --keep";
+    return left || followsAnnouncedTable()
+        ? length
+        : length + "; they are deleted unless you add --keep";
   }
 }

@@ -16,6 +16,7 @@ import org.etcdbench.core.util.GoDuration;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.imports.benchmark.Flag;
 import org.etcdbench.imports.benchmark.Subcommand;
+import org.etcdbench.report.export.UsualTest;
 
 /** Translates a subcommand of etcd's {@code benchmark} into a profile. */
 final class Translator {
@@ -239,24 +240,15 @@ final class Translator {
 
   private List<Map<String, String>> table() {
     long valueBytes = arguments.has(Flag.VAL_SIZE) ? valueBytes() : USUAL_VALUE_BYTES;
-    List<Map<String, String>> tests = new ArrayList<>();
-    tests.add(row(test("put"), "leader", 1));
-    tests.add(row(test("put"), "leader", 100));
-    tests.add(row(test("put"), "all", 100));
-    for (String consistency : List.of("linearizable", "serializable")) {
-      for (int clients : List.of(1, 100)) {
-        Map<String, String> read = test("range");
-        read.put("consistency", consistency);
-        tests.add(row(read, clients == 1 ? "leader" : "all", clients));
-      }
-    }
-    tests.forEach(test -> addKeys(test, 0, valueBytes));
-    return tests;
+    return UsualTest.ALL.stream().map(usual -> row(usual, valueBytes)).toList();
   }
 
-  private Map<String, String> row(Map<String, String> test, String target, int clients) {
-    test.put("target", target);
-    load.addClosed(test, clients, clients, Duration.ZERO);
+  private Map<String, String> row(UsualTest usual, long valueBytes) {
+    Map<String, String> test = test(usual.operation().label());
+    usual.consistency().ifPresent(read -> test.put("consistency", read.label()));
+    test.put("target", usual.target().label());
+    load.addClosed(test, usual.clients(), usual.clients(), Duration.ZERO);
+    addKeys(test, 0, valueBytes);
     return test;
   }
 }

@@ -1,5 +1,6 @@
 package org.etcdbench.cli.results;
 
+import com.google.common.collect.Streams;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.etcdbench.cli.options.Options;
 import org.etcdbench.cli.options.SloOption;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.export.UsualTest;
 import org.etcdbench.report.format.ReportFormat;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.format.Views;
@@ -47,6 +49,7 @@ import picocli.CommandLine.Spec;
 @Usage(
     examples = {
       "etcd-bench report results/latest",
+      "etcd-bench report results/seven results/three -o table",
       "etcd-bench report results/latest -o md,junit --out reports"
     },
     commonOptions = {"-o", "--full", "--out", "--slo"})
@@ -66,7 +69,7 @@ public final class ReportCommand implements Callable<Integer> {
       split = Options.COMMA,
       splitSynopsisLabel = ",",
       description =
-          "Output formats: summary, text (same as --full), md, html, jmh-table (JMH's table), jmh (JMH's JSON), json, csv, junit, perfdash, otava or benchmark-action. Several formats are printed one after another. Default: summary.")
+          "Output formats: summary, text (same as --full), md, html, table (one Markdown table for each cluster size), jmh-table (JMH's table), jmh (JMH's JSON), json, csv, junit, perfdash, otava or benchmark-action. Several formats are printed one after another. Default: summary, or table for results of benchmark table.")
   private List<String> formats = new ArrayList<>();
 
   @Heading(Heading.Group.OUTPUT)
@@ -157,6 +160,16 @@ public final class ReportCommand implements Callable<Integer> {
   private int summarize(List<Slo> slos) {
     List<BenchResult> loaded =
         results.stream().map(path -> with(slos, ResultFiles.load(path))).toList();
+    List<Optional<SavedForecast>> forecasts =
+        Streams.zip(results.stream(), loaded.stream(), this::forecast).toList();
+    // targets and predictions are answered only by the summary
+    if (slos.isEmpty()
+        && forecasts.stream().allMatch(Optional::isEmpty)
+        && loaded.stream().allMatch(ReportCommand::wasPrintedAsTable)) {
+      loaded.forEach(one -> CommandOutput.print(spec, to -> ReportFormats.TABLE.write(one, to)));
+      CommandOutput.progress(spec, "For the verdict and the warnings, add -o summary");
+      return ExitCode.OK;
+    }
     List<Summary> summaries = loaded.stream().map(Summary::of).toList();
     PrintWriter to = spec.commandLine().getOut();
     SummaryOutput output = new SummaryOutput(surroundings.screen(), to);
@@ -166,7 +179,7 @@ public final class ReportCommand implements Callable<Integer> {
       }
       Path path = results.get(i);
       Path directory = Files.isDirectory(path) ? path : path.resolveSibling("");
-      Optional<SavedForecast> saved = forecast(path, loaded.get(i));
+      Optional<SavedForecast> saved = forecasts.get(i);
       if (saved.isPresent()) {
         output.print(ForecastView.of(saved.get()));
         to.println();
@@ -179,6 +192,12 @@ public final class ReportCommand implements Callable<Integer> {
       output.printPlaces(summaries.get(i), directory);
     }
     return slos.isEmpty() ? ExitCode.OK : SloOption.code(summaries);
+  }
+
+  /** Sizes that shared one machine need the summary, which says how they can be compared. */
+  private static boolean wasPrintedAsTable(BenchResult result) {
+    return UsualTest.produced(result)
+        && result.scenarios().stream().map(row -> row.scenario().members()).distinct().count() == 1;
   }
 
   /** Replaces the result's targets, unless {@code slos} is empty. */

@@ -13,6 +13,7 @@ public enum OutputKind {
   SUMMARY("a summary"),
   TEXT_REPORT("a text report"),
   MARKDOWN_REPORT("a Markdown report"),
+  TEST_TABLE("a table of tests"),
   RESULT_PAGE("an HTML report"),
   TREND_PAGE("a trend page"),
   DIAGNOSIS_PAGE("a diagnosis page"),
@@ -44,6 +45,7 @@ public enum OutputKind {
       case "summary" -> SUMMARY;
       case "text" -> TEXT_REPORT;
       case "md" -> MARKDOWN_REPORT;
+      case "table" -> TEST_TABLE;
       case "html" -> RESULT_PAGE;
       case "jmh" -> JMH_JSON;
       case "jmh-table" -> JMH_TABLE;
@@ -98,6 +100,7 @@ public enum OutputKind {
       case SUMMARY -> ReportShapes.isSummary(text);
       case TEXT_REPORT -> ReportShapes.isText(text);
       case MARKDOWN_REPORT -> ReportShapes.isMarkdown(text);
+      case TEST_TABLE -> ReportShapes.isTestTable(text);
       case JMH_TABLE -> ReportShapes.isJmhTable(text);
       case RESULT_PAGE -> ReportShapes.isPageWith(text, "comparedBy");
       case TREND_PAGE -> ReportShapes.isPageWith(text, "minChangePct");

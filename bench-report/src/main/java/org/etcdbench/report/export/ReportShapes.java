@@ -55,6 +55,10 @@ final class ReportShapes {
     return at >= 0 && at == all.lastIndexOf(part) && end.matcher(all).find(at);
   }
 
+  static boolean isTestTable(FileText text) throws IOException {
+    return text.start().startsWith("> ") && TestTable.SHAPE.matcher(text.all()).matches();
+  }
+
   static boolean isJmhTable(FileText text) throws IOException {
     return text.startsWith(JMH_START) && text.all().replace("\n# ", " ").endsWith(JMH_END);
   }

@@ -12,6 +12,7 @@ import org.etcdbench.report.export.CsvFormat;
 import org.etcdbench.report.export.JUnitFormat;
 import org.etcdbench.report.export.JmhTableFormat;
 import org.etcdbench.report.export.PerfdashFormat;
+import org.etcdbench.report.export.TestTable;
 import org.etcdbench.report.jmh.JmhJson;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.scaleout.ForecastView;
@@ -22,6 +23,9 @@ import org.etcdbench.report.write.TerminalWriter;
 
 /** Looks up report formats by name. */
 public final class ReportFormats {
+  /** The format that {@code benchmark table} prints and saves. */
+  public static final ReportFormat TABLE = new Export("table", "table.md", TestTable::write);
+
   private static final List<ReportFormat> BENCHMARK_ACTION =
       List.of(
           benchmarkAction("benchmark-action-bigger", Metric.Better.HIGHER),
@@ -34,6 +38,7 @@ public final class ReportFormats {
                   new Text("text", "report.txt", TerminalWriter.PLAIN::writeFull),
                   new Text("md", "report.md", MarkdownWriter::write),
                   new HtmlFormat("", Optional.empty()),
+                  TABLE,
                   new Export("jmh", "jmh.json", JmhJson::write),
                   new Export("json", "comparison.json", ComparisonJson::write),
                   new Export("csv", "results.csv", CsvFormat::write),

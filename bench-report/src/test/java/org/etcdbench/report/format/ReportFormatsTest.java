@@ -120,6 +120,7 @@ public class ReportFormatsTest {
                 "text",
                 "md",
                 "html",
+                "table",
                 "jmh",
                 "json",
                 "csv",
@@ -133,7 +134,7 @@ public class ReportFormatsTest {
     assertThatThrownBy(() -> ReportFormats.byName("xml"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
-            "unknown format 'xml'; available formats: summary, text, md, html, jmh, json, csv, junit, perfdash,"
+            "unknown format 'xml'; available formats: summary, text, md, html, table, jmh, json, csv, junit, perfdash,"
                 + " otava, jmh-table, benchmark-action-bigger, benchmark-action-smaller, benchmark-action");
   }
 

@@ -13,6 +13,7 @@ public final class SavedFiles {
       Set.of(
           "report.html",
           "report.md",
+          "table.md",
           "results.csv",
           "jmh.json",
           "latency.hlog",
