@@ -279,6 +279,14 @@ class DiagnoseLogsTest {
         .isEqualTo(severity);
   }
 
+  @Test
+  void namesTheLargestListBesideTheSlowestAndNoFileAsAMember() throws IOException {
+    String log = file(text("incidents/two-lists.log"));
+
+    assertThat(DiagnoseCommandTest.json(log).at("/problems/0/evidence").toString())
+        .contains("/registry/events/", "/registry/pods/", "12.4 MiB", "The member in ");
+  }
+
   @ParameterizedTest
   @CsvSource({"0, 1", "1, 2", "0, 2"})
   void aLargeListIsAWarningHoweverRareItIs(int from, int to) throws IOException {

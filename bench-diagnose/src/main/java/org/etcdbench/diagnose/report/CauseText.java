@@ -2,8 +2,9 @@ package org.etcdbench.diagnose.report;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.util.Units;
@@ -44,11 +45,13 @@ record CauseText(LogCause cause, String title, String evidence, String advice) {
   }
 
   /** Names every member that was delayed. */
-  private static String affected(LogCause cause) {
+  private static String affected(LogCause cause, LogAnalysis logs) {
     List<String> all = cause.members().stream().map(LogCause.Member::name).toList();
     String time = LogTimes.time(cause.held());
+    boolean unnamed = logs.sources().stream().anyMatch(file -> file.name().equals(cause.member()));
     return all.size() < 2
-        ? " %s was affected for %s.".formatted(cause.member(), time)
+        ? " %s%s was affected for %s."
+            .formatted(unnamed ? "The member in " : "", cause.member(), time)
         : " This affected %s. %s was affected longest, for %s."
             .formatted(Words.list(all), cause.member(), time);
   }
@@ -74,7 +77,7 @@ record CauseText(LogCause cause, String title, String evidence, String advice) {
         cause.longest().isZero()
             ? ""
             : (cause.events() == 1 ? " took " : " took up to ") + LogTimes.time(cause.longest());
-    String held = cause.held().isZero() ? "" : affected(cause);
+    String held = cause.held().isZero() ? "" : affected(cause, logs);
     return switch (cause.kind()) {
       case QUOTA ->
           count(cause.events(), "line")
@@ -135,7 +138,7 @@ record CauseText(LogCause cause, String title, String evidence, String advice) {
                     cause.kind() == Kind.LARGE_LISTS ? "expensive read" : "expensive write")
                 + longest
                 + ".")
-        + worst(cause, logs).map(one -> describe(one, cause.events() == 1)).orElse("")
+        + examples(cause, expensive(cause, logs))
         + (cause.events() + cause.waitingRequests() > 1 ? held : "");
   }
 
@@ -161,7 +164,22 @@ record CauseText(LogCause cause, String title, String evidence, String advice) {
     return (lost + longest).strip();
   }
 
-  private static Optional<SlowRequest> worst(LogCause cause, LogAnalysis logs) {
+  /** The slowest request, and the largest if that has over twice its size. */
+  private static String examples(LogCause cause, List<SlowRequest> slowestFirst) {
+    if (slowestFirst.isEmpty()) {
+      return "";
+    }
+    SlowRequest slowest = slowestFirst.get(0);
+    SlowRequest largest = Collections.max(slowestFirst, Comparator.comparingLong(CauseText::bytes));
+    return describe(cause.events() == 1 ? "It" : "The slowest", slowest)
+        + (bytes(largest) > 2 * bytes(slowest) ? describe("The largest", largest) : "");
+  }
+
+  private static long bytes(SlowRequest slow) {
+    return Objects.requireNonNullElse(slow.bytes(), 0L);
+  }
+
+  private static List<SlowRequest> expensive(LogCause cause, LogAnalysis logs) {
     return logs.requests().worst().stream()
         .filter(one -> one.cost() == SlowRequest.Cost.EXPENSIVE)
         .filter(one -> one.request().type() != LoggedRequest.Type.OTHER)
@@ -169,10 +187,10 @@ record CauseText(LogCause cause, String title, String evidence, String advice) {
             one ->
                 (one.request().type().scans() || one.request().type() == LoggedRequest.Type.GET)
                     == (cause.kind() == Kind.LARGE_LISTS))
-        .findFirst();
+        .toList();
   }
 
-  private static String describe(SlowRequest slow, boolean only) {
+  private static String describe(String subject, SlowRequest slow) {
     LoggedRequest request = slow.request();
     String size =
         Texts.join(
@@ -189,7 +207,9 @@ record CauseText(LogCause cause, String title, String evidence, String advice) {
           case DELETE, DELETE_RANGE -> "deleted ";
           case PUT, TXN, OTHER -> "wrote ";
         };
-    return (only ? " It " : " The slowest ")
+    return " "
+        + subject
+        + " "
         + verb
         + slow.prefix()
         + (size.isEmpty() ? "" : " (" + size + ")")
@@ -215,7 +235,8 @@ record CauseText(LogCause cause, String title, String evidence, String advice) {
     }
     String advice = Fault.of(cause.kind()).advice(List.of(cause.member()));
     return switch (cause.kind()) {
-      case LARGE_LISTS -> worst(cause, logs).map(CauseText::listAdvice).orElse(advice);
+      case LARGE_LISTS ->
+          expensive(cause, logs).stream().findFirst().map(CauseText::listAdvice).orElse(advice);
       case SLOW_DISK, ELECTIONS, LATE_HEARTBEATS, MEMBER_STALLED, UNEXPLAINED -> advice + METRICS;
       default -> advice;
     };
