@@ -183,7 +183,7 @@ public final class Diagnoser {
         .sorted(Comparator.comparing(Problem::severity))
         .limit(MAX_FAILURES)
         .forEach(found::add);
-    collected.disks().check(found);
+    collected.checkP99s(found);
     SnapshotRules.check(
         files.snapshots(),
         file -> hasLiveMetrics && status.isLive(file.origin().memberIds()),
@@ -208,6 +208,7 @@ public final class Diagnoser {
     return new ClusterDiagnosis(
         Stream.concat(files.inputs().stream(), sources.stream()).toList(),
         files.skipped(),
+        files.hasUnreadFigures(),
         found.problems(),
         found.facts(),
         found.gaps(),
@@ -258,7 +259,9 @@ public final class Diagnoser {
     }
     if (!hasMetrics) {
       found.missing(
-          "the members' disk and network times",
+          collected.queried().isEmpty()
+              ? "the members' disk and network times"
+              : "the members' other metrics",
           "Add a dump of /metrics, or use --endpoints or --prometheus.");
     }
     if (!hasLogs) {

@@ -8,6 +8,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -47,6 +48,8 @@ final class EvidenceFile {
   private final Set<EvidenceFormat> formats = EnumSet.noneOf(EvidenceFormat.class);
   private final JsonValues json = new JsonValues();
   private final ClientErrors errors = new ClientErrors();
+  private final QuantileResults quantiles;
+  private final UnreadFigures figures;
   private Transcript transcript;
   private EtcdctlOutput etcdctl;
   private FileLog log;
@@ -79,6 +82,8 @@ final class EvidenceFile {
     this.source = source;
     this.named = named;
     this.into = into;
+    this.quantiles = new QuantileResults(into.queried());
+    this.figures = new UnreadFigures(named);
     this.place = source;
     this.transcript = openTranscript(source);
     this.etcdctl = new EtcdctlOutput(transcript, errors);
@@ -138,6 +143,11 @@ final class EvidenceFile {
         : Optional.ofNullable(unusable);
   }
 
+  /** The first line with pasted figures that no reader took. */
+  OptionalLong unreadFigures() {
+    return figures.firstLine();
+  }
+
   private static String memberOf(String file) {
     Matcher pod = POD_DIRECTORY.matcher(file);
     return pod.find() ? Objects.requireNonNullElse(pod.group(1), pod.group(2)) : file;
@@ -153,9 +163,15 @@ final class EvidenceFile {
     }
     String line = INDENT.trimLeadingFrom(plain).strip();
     hasText |= !line.isEmpty();
+    boolean queried = quantiles.read(line);
+    if (queried) {
+      formats.add(EvidenceFormat.METRICS);
+    }
+    boolean frame = false;
     boolean taken = false;
     try {
-      taken = !line.isEmpty() && (isFrame(line, signs) || isOutput(line, signs));
+      frame = !line.isEmpty() && isFrame(line, signs);
+      taken = frame || (!line.isEmpty() && isOutput(line, signs)) || queried;
     } catch (IllegalArgumentException e) {
       badRow(e);
     }
@@ -165,8 +181,13 @@ final class EvidenceFile {
     if (taken && line.startsWith("Member ")) {
       // a change of membership also ends the refusals in a log before it
       log.input().read(raw);
-    } else if (!taken && !isCommandError(raw, line, signs)) {
-      readLog(raw, line, signs);
+    }
+    if (frame) {
+      figures.frame(line, number);
+    } else if (taken || isCommandError(raw, line, signs) || readLog(raw, line, signs)) {
+      figures.evidence();
+    } else {
+      figures.read(line, number);
     }
   }
 
@@ -271,6 +292,9 @@ final class EvidenceFile {
   }
 
   private boolean isOutput(String line, int signs) throws EvidenceException {
+    if ((signs & Signs.JSON) != 0 && line.contains("\"fio version\"")) {
+      figures.diskTest();
+    }
     for (JsonNode value : json.read(line, (signs & Signs.JSON) != 0)) {
       etcdctl.endTable();
       if (into.disks().read(place, value)) {
@@ -282,6 +306,7 @@ final class EvidenceFile {
         && into.disks().read(place, line)) {
       etcdctl.endTable();
       formats.add(EvidenceFormat.FIO);
+      figures.diskTest();
       return true;
     }
     if ((signs & Signs.CLIENT_ERROR) != 0) {
@@ -312,13 +337,15 @@ final class EvidenceFile {
     return dump.isPresent();
   }
 
-  private void readLog(String raw, String line, int signs) throws EvidenceException, LogException {
+  /** Returns whether the line is an entry of etcd's log. */
+  private boolean readLog(String raw, String line, int signs)
+      throws EvidenceException, LogException {
     boolean hasSign = (signs & Signs.LOG) != 0;
     // Grafana and Loki's API export all entries as one line
     boolean document = line.startsWith("[{\"") || line.startsWith("{\"status\":\"success\"");
     if (document && (!hasSign || (signs & Signs.JSON) != 0)) {
       log.input().skip(line);
-      return;
+      return false;
     }
     boolean own;
     try {
@@ -331,11 +358,12 @@ final class EvidenceFile {
         throw e;
       }
       unusable = e.problem();
-      return;
+      return false;
     }
     if (own) {
       markLog(new LogLines(false, null));
     }
+    return own;
   }
 
   private void markLog(LogLines lines) throws EvidenceException {

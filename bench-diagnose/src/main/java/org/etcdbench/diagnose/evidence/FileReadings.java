@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +39,9 @@ final class FileReadings {
   private static final String FORMATS =
       "diagnose reads etcd's logs, a snapshot, a dump of /metrics, the output of fio, or the table, text or JSON of etcdctl endpoint status, health or hashkv, member list or alarm list";
 
+  private static final String INSTEAD_OF_FIGURES =
+      "a dump of /metrics, or use --endpoints or --prometheus";
+
   /** A binary file has several NULs within this many characters. A log may only begin with some. */
   private static final int PROBE_CHARS = 512;
 
@@ -50,6 +55,9 @@ final class FileReadings {
 
   /** The files that could not be read, by the reason. */
   private final SetMultimap<String, String> unreadable = LinkedHashMultimap.create();
+
+  /** The first line of pasted figures that no reader took, by file. */
+  private final Map<String, Long> unreadFigures = new LinkedHashMap<>();
 
   /** Why the first file that the user named has no evidence. */
   private @Nullable EvidenceException firstWithout;
@@ -162,6 +170,7 @@ final class FileReadings {
     }
     file.formats().forEach(format -> inputs.add(source + " (" + format.noun() + ")"));
     hasLogs |= file.formats().contains(EvidenceFormat.LOG);
+    file.unreadFigures().ifPresent(line -> unreadFigures.put(source, line));
     Optional<EvidenceException> badRow = file.badRow();
     if (badRow.isPresent() && named) {
       throw badRow.get();
@@ -178,7 +187,7 @@ final class FileReadings {
       throw new EvidenceException(source, problem.get());
     } else if (problem.isPresent()) {
       unreadable(source, problem.get());
-    } else if (file.formats().isEmpty()) {
+    } else if (file.formats().isEmpty() && file.unreadFigures().isEmpty()) {
       skip(source, file, text, named);
     }
     return file.formats();
@@ -223,15 +232,29 @@ final class FileReadings {
     unreadable
         .asMap()
         .forEach(
-            (problem, sources) -> {
-              List<String> names = new ArrayList<>(sources.stream().limit(MAX_NAMED).toList());
-              if (sources.size() > MAX_NAMED) {
-                names.add((sources.size() - MAX_NAMED) + " more");
-              }
-              found.missing(
-                  "all of " + Words.list(names),
-                  (sources.size() == 1 ? "It " : "Each ") + problem + ".");
-            });
+            (problem, sources) ->
+                found.missing(
+                    "all of " + someOf(sources),
+                    (sources.size() == 1 ? "It " : "Each ") + problem + "."));
+    if (hasUnreadFigures()) {
+      List<String> places =
+          unreadFigures.entrySet().stream()
+              .map(one -> one.getKey() + " (from line " + one.getValue() + ")")
+              .toList();
+      found.missing("the figures in " + someOf(places), "Add " + INSTEAD_OF_FIGURES + ".");
+    }
+  }
+
+  private static String someOf(Collection<String> all) {
+    List<String> names = new ArrayList<>(all.stream().limit(MAX_NAMED).toList());
+    if (all.size() > MAX_NAMED) {
+      names.add((all.size() - MAX_NAMED) + " more");
+    }
+    return Words.list(names);
+  }
+
+  boolean hasUnreadFigures() {
+    return !unreadFigures.isEmpty();
   }
 
   void requireEvidence(String given) throws EvidenceException {
@@ -241,6 +264,12 @@ final class FileReadings {
     if (!unreadable.isEmpty()) {
       Map.Entry<String, String> first = unreadable.entries().iterator().next();
       throw new EvidenceException(first.getValue(), first.getKey());
+    }
+    if (hasUnreadFigures()) {
+      Map.Entry<String, Long> first = unreadFigures.entrySet().iterator().next();
+      throw new EvidenceException(
+          first.getKey() + ", line " + first.getValue(),
+          "has figures that diagnose cannot read; pass " + INSTEAD_OF_FIGURES);
     }
     if (skippedDatabase != null) {
       throw skippedDatabase;

@@ -96,11 +96,7 @@ final class MetricsText {
     if (value == null || !Double.isFinite(value)) {
       return Optional.empty();
     }
-    Map<String, String> labels = new HashMap<>();
-    LABEL
-        .matcher(Strings.nullToEmpty(sample.group(2)))
-        .results()
-        .forEach(one -> labels.put(one.group(1), QUOTES.trimFrom(one.group(2))));
+    Map<String, String> labels = labels(Strings.nullToEmpty(sample.group(2)));
     MetricsDump.Series series =
         known.intern(new MetricsDump.Series(sample.group(1), Map.copyOf(labels)));
     List<String> target =
@@ -124,6 +120,16 @@ final class MetricsText {
       dump.values().put(series, value);
     }
     return own ? Optional.of(dump) : Optional.empty();
+  }
+
+  /** Reads the text between the braces of a series. */
+  static Map<String, String> labels(String text) {
+    Map<String, String> labels = new HashMap<>();
+    LABEL
+        .matcher(text)
+        .results()
+        .forEach(one -> labels.put(one.group(1), QUOTES.trimFrom(one.group(2))));
+    return labels;
   }
 
   /** Names and keeps a dump that has turned out to be a member's. */

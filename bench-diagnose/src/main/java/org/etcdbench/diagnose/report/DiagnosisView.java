@@ -141,6 +141,9 @@ public final class DiagnosisView {
   }
 
   private String conclusion() {
+    if (diagnosis.hasUnreadFigures() && status() == Status.INCOMPLETE) {
+      return "Some pasted figures were not read, and they may show a problem.";
+    }
     if (!problems.isEmpty()) {
       Problem first = problems.get(0);
       return first.severity() == Severity.NOTE

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param inputs describes each piece of evidence
  * @param skipped the files without evidence
+ * @param hasUnreadFigures whether a file has pasted figures that were not judged
  * @param clusters empty if all evidence was judged as one cluster
  * @param quorum that of the weakest cluster; null if the evidence does not show the voters
  * @param unread null unless a member list has members that were not asked for their status
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 public record ClusterDiagnosis(
     List<String> inputs,
     List<Skipped> skipped,
+    boolean hasUnreadFigures,
     List<Problem> problems,
     List<String> facts,
     List<Conclusions.Gap> gaps,
