@@ -26,7 +26,7 @@ public final class ExistingOptions {
       split = Options.COMMA,
       splitSynopsisLabel = ",",
       description =
-          "Benchmark an existing cluster at these client URLs. Only the listed members get connections, so list all or add --cluster-members. Keys are written only under /etcd-bench/, and deleted afterwards.")
+          "Benchmark an existing cluster at these client URLs. Only the listed members get connections, so list all or add --cluster-members; predict always uses all. Keys are written only under /etcd-bench/, and deleted afterwards.")
   private List<String> endpoints = new ArrayList<>();
 
   @Heading(Heading.Group.EXISTING)

@@ -29,7 +29,7 @@ public final class TestTable {
   /** Matches a whole text that this class wrote. */
   static final Pattern SHAPE =
       Pattern.compile(
-          "(?:> \\d members?\\n\\n\\| operation ++\\| (?:strategy|consistency) .++\\n(?:\\|.++\\n)++\\n)++"
+          "(?:> \\d++ members?\\n\\n\\| operation ++\\| (?:strategy|consistency) .++\\n(?:\\|.++\\n)++\\n)++"
               + "|> Nothing was measured\\.\\n\\n");
 
   private static final String UNKNOWN = "n/a";
