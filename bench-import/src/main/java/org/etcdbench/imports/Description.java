@@ -49,7 +49,7 @@ record Description(Map<ScenarioKey, String> keys, String rest) {
           new Setting(ScenarioKey.CLIENTS, COUNT + "\\s?(?:(?:concurrent )?clients?|个?客户端|并发)"),
           new Setting(ScenarioKey.KEY_SIZE, SIZE + " ?keys?"),
           new Setting(ScenarioKey.VALUE_SIZE, SIZE + " ?values?"),
-          new Setting(ScenarioKey.MEMBERS, "(?<value>[1-9])[\\s-]?个?" + Synonyms.MEMBER));
+          new Setting(ScenarioKey.MEMBERS, "(?<value>[1-9]\\d?)[\\s-]?个?" + Synonyms.MEMBER));
 
   /** A size directly after an operation is that of its values. */
   private static final Setting BARE_SIZE =

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.imports.Column.Subject;
@@ -26,19 +27,21 @@ final class FigureHeading {
             + " )?\\s*(?<what>requests?|reqs?\\.?|rq|ops?|operations?|queries|query|txns?"
             + "|transactions?|calls?|puts?|writes?|reads?|gets?|ranges?|keys?|次|请求|1)?\\s*(?:/|per)\\s*"
             + "(?:s|secs?|seconds?|秒)"),
-    THROUGHPUT("(?<kilo>k)?(?:qps|tps|rps|ops|iops)|throughput|吞吐[量率]?|每秒(?:请求|操作|查询|事务|写入|读取)?数?"),
+    THROUGHPUT(
+        "(?<kilo>k)?(?:qps|tps|rps|ops|iops)|thr(?:ough|u)put|th?put|thr?pt|xput|吞吐[量率]?|每秒(?:请求|操作|查询|事务|写入|读取)?数?"),
     PERCENTILE(
         "t?p\\s?(?<digits>\\d{2}\\.\\d+|\\d{2,5})|(?<pct>\\d{2,3}(?:\\.\\d+)?)\\s?(?:%ile|%|th|st|nd|rd|percentile|pctl?|百?分位[数值]?)"),
     MEDIAN("median|中位数?|中值"),
     MEAN("averages?|avg\\.?|mean|平均值?|均值"),
     MIN("min(?:imum)?\\.?|least|fastest|lowest|最小值?|最低|最快"),
     MAX("max(?:imum)?\\.?|slowest|greatest|highest|worst|最大值?|最高|最慢"),
-    LATENCY("latency|latencies|lat\\.?|response times?|round[- ]trip times?|rtt|延迟|时延|延时|响应时间"),
+    LATENCY(
+        "latency|latencies|lat\\.?|resp(?:onse|\\.)? ?times?|round[- ]trip times?|rtt?|延迟|时延|延时|响应时间"),
     TIME("times?|duration|耗时|用时|时间"),
     WRITE("writes?|writing|puts?|写入?"),
     READ("reads?|reading|ranges?|gets?|读取?"),
-    LINEARIZABLE("linearizable|linearized|线性一致性?|线性"),
-    SERIALIZABLE("serializable|串行化?"),
+    LINEARIZABLE("lineari[sz](?:able|ed)|" + Synonyms.LINEARIZABLE_IN_CHINESE),
+    SERIALIZABLE("seriali[sz]able|" + Synonyms.SERIALIZABLE_IN_CHINESE),
     THOUSANDS("thousands?|k|千"),
     TEN_THOUSANDS("w|万"),
     TOTAL("total|overall|总"),
@@ -61,6 +64,14 @@ final class FigureHeading {
       EnumSet.of(Word.PERCENTILE, Word.MEDIAN, Word.MEAN, Word.MIN, Word.MAX);
   private static final int KILO = 3;
 
+  /** The space in {@code ops sec}, where the name of a column in a script cannot have a slash. */
+  private static final Pattern MISSING_SLASH =
+      Pattern.compile(
+          "(?<=ops|reqs?|requests|operations|queries|txns?|transactions|writes|reads|puts|gets)[ .-](?=(?:s|sec|second)\\b)");
+
+  /** Unlike {@code avg reqs sec}, {@code avg req s} is as likely to be a latency in seconds. */
+  private static final Pattern SEC = Pattern.compile("\\bsec");
+
   private final Set<Word> words = EnumSet.noneOf(Word.class);
   private final List<LatencyKind> kinds = new ArrayList<>();
   private @Nullable Double unit;
@@ -71,8 +82,17 @@ final class FigureHeading {
 
   /** Returns the column; empty if the heading is not a supported measurement. */
   static Optional<Column> of(String heading) {
+    String words = heading.replace('_', ' ');
+    String rate = MISSING_SLASH.matcher(words).replaceFirst("/");
+    return (SEC.matcher(words).find() ? Stream.of(rate, words) : Stream.of(words, rate))
+        .distinct()
+        .flatMap(reading -> parse(reading).stream())
+        .findFirst();
+  }
+
+  private static Optional<Column> parse(String words) {
     FigureHeading figure = new FigureHeading();
-    return figure.takeAll(heading.replace('_', ' ')) ? figure.column() : Optional.empty();
+    return figure.takeAll(words) ? figure.column() : Optional.empty();
   }
 
   private boolean takeAll(String heading) {

@@ -17,7 +17,7 @@ final class Headings {
   /** Qualifiers such as "number of" and "count", which do not affect a heading's meaning. */
   private static final Pattern COUNT =
       Pattern.compile(
-          "^(?:the )?(?:total )?(?:(?:number|no\\.?|nr\\.?|num|count|amount) (?:of )?)?"
+          "^(?:the )?(?:total )?(?:(?:number|no\\.?|nr\\.?|num|n|count|amount) (?:of )?)?"
               + "(?:concurrent |parallel |total |(?:etcd|grpc)(?: |(?=\\p{IsHan})))*|(?: count| number| num| ?总数| ?数量| ?个数| ?数目)$");
 
   /** In Chinese, the possessive particle and the spaces around Latin words are optional. */

@@ -27,7 +27,7 @@ final class NumberSeparators {
 
   /** The quantity that a number represents. */
   enum Kind {
-    /** Cluster sizes, which have one digit. */
+    /** Cluster sizes, which have no thousands. */
     MEMBERS,
     COUNT,
     RATE,

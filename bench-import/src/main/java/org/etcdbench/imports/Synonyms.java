@@ -19,7 +19,13 @@ final class Synonyms {
 
   /** A member count, as in {@code 3 nodes}, {@code 7-node} or {@code 5个节点}. */
   static final String NUMBER_OF_MEMBERS =
-      "(?<number>[1-9])[\\s-]*(?:个|台)?\\s*(?:etcd[\\s-]*)?" + MEMBER;
+      "(?<number>[1-9]\\d?)[\\s-]*(?:个|台)?\\s*(?:etcd[\\s-]*)?" + MEMBER;
+
+  /** The Chinese terms for a linearizable read, without the word for read. */
+  static final String LINEARIZABLE_IN_CHINESE = "可?线性化?(?:一致性?)?|强一致性?";
+
+  /** The Chinese terms for a serializable read, without the word for read. */
+  static final String SERIALIZABLE_IN_CHINESE = "可?(?:串行化?|序列化)(?:一致性?)?";
 
   private static final String MEMBERS =
       "(?:etcd )?(?:cluster )?(?:members?|nodes?|servers?|endpoints?|peers?|instances?|replicas?)";
@@ -43,10 +49,14 @@ final class Synonyms {
       List.of(
           new Word<>(
               Consistency.LINEARIZABLE,
-              "l|lin|lineari[sz](?:able|ed)(?: (?:reads?|range))?|线性(?:一致性?)?读?|强一致性?读?"),
+              "l|lin|lineari[sz](?:able|ed)(?: (?:reads?|range))?|(?:"
+                  + LINEARIZABLE_IN_CHINESE
+                  + ")(?:读取?)?"),
           new Word<>(
               Consistency.SERIALIZABLE,
-              "s|ser|seriali[sz](?:able|ed)(?: (?:reads?|range))?|串行化?(?:一致性?)?读?"));
+              "s|ser|seriali[sz](?:able|ed)(?: (?:reads?|range))?|(?:"
+                  + SERIALIZABLE_IN_CHINESE
+                  + ")(?:读取?)?"));
   private static final List<Word<Target>> TARGETS =
       List.of(
           new Word<>(

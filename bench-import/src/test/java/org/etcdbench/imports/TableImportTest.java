@@ -247,7 +247,7 @@ class TableImportTest {
         "3|put|1|1,5|5.5 ! line 3, column 'Latency (ms)': must use a decimal point, like 31.9",
         "3|put|1|5 parsecs|5 ! column 'Latency (ms)': must be a latency in ns, us, ms or s",
         "3|put|0|5|5 ! line 3, column 'Clients': clients must be 1..100000, got: 0",
-        "12|put|1|5|5 ! line 3, column 'Members': members must be 1..9, got: 12",
+        "120|put|1|5|5 ! line 3, column 'Members': members must be 1..99, got: 120",
         "3.5|put|1|5|5 ! line 3, column 'Members': must be a whole number, got: '3.5'",
         "3|erase|1|5|5 ! line 3, column 'Operation': must be put (write, 写), range (read, 读), txn, list or",
         "3|put|1|5|many ! line 3, column 'QPS': must be a number, like 31.9, got: 'many'",

@@ -69,8 +69,11 @@ public record Scenario(
   /** The default number of keys in a list, which is the Kubernetes page size. */
   public static final int DEFAULT_LIMIT = 500;
 
-  /** The maximum cluster size. */
+  /** The largest cluster that etcd-bench starts, measures or predicts. */
   public static final int MAX_MEMBERS = 9;
+
+  /** The largest cluster in an imported result. Larger numbers count Kubernetes nodes. */
+  private static final int MAX_IMPORTED_MEMBERS = 99;
 
   public Scenario {
     Objects.requireNonNull(driver, "driver is null");
@@ -80,7 +83,7 @@ public record Scenario(
     Objects.requireNonNull(data, "data is null");
     Objects.requireNonNull(warmup, "warmup is null");
     Objects.requireNonNull(measurement, "measurement is null");
-    Require.inRange("members", members, 1, MAX_MEMBERS);
+    Require.inRange("members", members, 1, MAX_IMPORTED_MEMBERS);
     if (operation.hasConsistency() != (consistency != null)) {
       throw new IllegalArgumentException(
           "consistency is required for reads and not allowed for other operations, got: "

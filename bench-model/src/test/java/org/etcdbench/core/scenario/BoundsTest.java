@@ -54,8 +54,8 @@ class BoundsTest {
 
   private static Stream<Arguments> wholeScenarios() {
     return Stream.of(
-        refusal("members must be 1..9, got: 0", () -> Scenarios.put(0, 1)),
-        refusal("members must be 1..9, got: 10", () -> Scenarios.put(10, 1)),
+        refusal("members must be 1..99, got: 0", () -> Scenarios.put(0, 1)),
+        refusal("members must be 1..99, got: 100", () -> Scenarios.put(100, 1)),
         refusal(
             "target followers needs members >= 2, got: 1",
             () -> Scenarios.put(1, Target.FOLLOWERS, new ClosedLoad(1, 1), 0, 1, LENGTH)),

@@ -264,7 +264,7 @@ class RunJsonTest {
         "\"status\": \"complete\" | \"status\": 3 | status: | 3",
         "\"status\": \"complete\" | \"x\": 3 | status: | Missing required creator property"
             + " 'status'",
-        "\"members\": 3 | \"members\": 12 | scenarios[0].scenario: | members must be 1..9, got: 12",
+        "\"members\": 3 | \"members\": 120 | scenarios[0].scenario: | members must be 1..99, got: 120",
         "\"members\": 3 | \"members\": 3.5 | scenarios[0].scenario.members: | 3.5",
         "\"members\": 3 | \"members\": null | scenarios[0].scenario.members: | null",
         "\"members\": 3 | \"members\": \"3\" | scenarios[0].scenario.members: | 3",

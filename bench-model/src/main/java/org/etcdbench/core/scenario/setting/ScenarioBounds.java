@@ -15,6 +15,7 @@ import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.PeriodicCompaction;
 import org.etcdbench.core.scenario.Rate;
+import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioBuilder;
 import org.etcdbench.core.scenario.Stm;
 import org.etcdbench.core.scenario.Watching;
@@ -40,7 +41,8 @@ public final class ScenarioBounds {
   static final ValueParser<Integer> KEY_SIZE = Values.checked(Values::bytes, v -> data(v, 0, 1));
   static final ValueParser<Long> KEY_SPACE =
       Values.checked(Values::whole, v -> data(Data.MAX_KEY_BYTES, 0, v));
-  static final ValueParser<Integer> MEMBERS = count(v -> new ScenarioBuilder().members(v).build());
+  static final ValueParser<Integer> MEMBERS =
+      count(v -> Require.inRange("members", v, 1, Scenario.MAX_MEMBERS));
   static final ValueParser<Integer> LIMIT = count(v -> list(v, 0));
   static final ValueParser<Duration> TTL =
       Values.checked(
