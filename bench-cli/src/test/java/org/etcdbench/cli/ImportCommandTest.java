@@ -2,15 +2,21 @@ package org.etcdbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.StandardStreams;
+import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.time.Time;
 import org.etcdbench.report.metric.Measured;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,6 +90,33 @@ class ImportCommandTest {
     CliRun compared = CliRun.runBare("compare", "--full", kept.toString()).endsWith(ExitCode.OK);
     assertThat(compared.out()).contains("By members (baseline: 3)", "put leader 100/100", "7 vs 3");
     imports(kept.resolve("results.csv")).endsWith(ExitCode.OK);
+  }
+
+  @Test
+  void theAnswerPrecedesTheReadingWhenBothStreamsAreOne() throws IOException {
+    ByteArrayOutputStream screen = new ByteArrayOutputStream();
+    String[] args = {
+      "import",
+      file("> 3 nodes\nop,Streams,qps\nput,4,900\n").toString(),
+      "--out",
+      results().toString()
+    };
+    StandardStreams streams = new StandardStreams(screen, screen, args);
+    streams.end(new Cli(new Surroundings(Map.of(), Repo.root(), Time.SYSTEM), streams).run(args));
+
+    assertThat(screen.toString(StandardCharsets.UTF_8))
+        .doesNotStartWith("#")
+        .containsSubsequence("900", "Streams", "'> 3 nodes'");
+  }
+
+  @Test
+  void aTableWithElevenMembersCanBeReportedAndCompared() throws IOException {
+    imports(file("members,op,clients,qps\n3,put,50,9100\n11,put,50,5900\n")).endsWith(ExitCode.OK);
+    String kept = Repo.list(results()).get(0).toString();
+
+    assertThat(CliRun.runBare("report", kept).endsWith(ExitCode.OK).out()).contains("11", "35%");
+    assertThat(CliRun.runBare("compare", "--full", kept).endsWith(ExitCode.OK).out())
+        .contains("11 vs 3");
   }
 
   @Test

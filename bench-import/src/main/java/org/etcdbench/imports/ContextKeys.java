@@ -98,7 +98,7 @@ final class ContextKeys {
                   operation.get().label(),
                   readable
                       ? "omit that option to take the operations from the titles"
-                      : "put each test's command above it"));
+                      : "import that section separately with -p operation=" + first.label()));
     }
     if (row.hasUnreadOperation()) {
       return;

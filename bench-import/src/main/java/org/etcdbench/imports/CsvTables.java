@@ -22,7 +22,7 @@ final class CsvTables {
       "there is no header row with a latency or throughput column, such as 'Average latency (ms)' or 'QPS'";
 
   /** The number of lines searched for a header row when detecting the delimiter. */
-  private static final int DETECTION_LINES = 50;
+  static final int DETECTION_LINES = 50;
 
   /** Represents a delimiter of two or more spaces, as in terminal output. */
   private static final char BLANKS = ' ';

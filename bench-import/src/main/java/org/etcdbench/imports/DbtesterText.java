@@ -141,7 +141,8 @@ final class DbtesterText {
       case "CLIENT-ERROR-COUNT" -> figures.errors(figure.get().longValueExact());
       case THROUGHPUT -> {
         if (figures.perSec().isPresent()) {
-          throw new IllegalArgumentException("occurs twice; give each summary its header row");
+          throw new IllegalArgumentException(
+              "occurs twice; give each summary a title and its header row");
         }
         figures.okPerSec(Quantity.of(figure.get(), 1));
       }

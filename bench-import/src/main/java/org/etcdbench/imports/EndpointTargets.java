@@ -1,7 +1,8 @@
 package org.etcdbench.imports;
 
-import com.google.common.base.Splitter;
+import com.google.common.collect.Maps;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
@@ -10,25 +11,23 @@ import org.etcdbench.core.scenario.Target;
 final class EndpointTargets {
   private EndpointTargets() {}
 
-  /** Rows that differ only in their endpoints stay variants of one test, so all or none get it. */
+  /** Rows that differ only in endpoints or size must stay comparable, so all or none get it. */
   static void add(List<RowDraft> rows) {
-    for (List<RowDraft> alike : OutputVariants.groups(rows, row -> row.scenario().known())) {
+    for (List<RowDraft> alike : OutputVariants.groups(rows, EndpointTargets::keysBesidesSize)) {
       if (alike.stream().allMatch(EndpointTargets::listsAllMembers)) {
         alike.forEach(row -> row.scenario().fill(ScenarioKey.TARGET, Target.ALL.label()));
       }
     }
   }
 
+  private static Map<ScenarioKey, String> keysBesidesSize(RowDraft row) {
+    return Map.copyOf(Maps.filterKeys(row.scenario().known(), key -> key != ScenarioKey.MEMBERS));
+  }
+
   private static boolean listsAllMembers(RowDraft row) {
-    String endpoints =
-        row.origin()
-            .map(Origin::settings)
-            .or(() -> row.tableOrigin().map(TableOrigin::settings))
-            .map(settings -> settings.get(Origin.ENDPOINTS))
-            .orElse("");
-    long count = Splitter.on(',').omitEmptyStrings().splitToStream(endpoints).distinct().count();
+    int count = row.endpoints();
     // one address may be a proxy, or a variable that holds several
     return count > 1
-        && row.scenario().get(ScenarioKey.MEMBERS).equals(Optional.of(Long.toString(count)));
+        && row.scenario().get(ScenarioKey.MEMBERS).equals(Optional.of(Integer.toString(count)));
   }
 }

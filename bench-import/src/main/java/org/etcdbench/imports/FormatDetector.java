@@ -89,10 +89,19 @@ final class FormatDetector {
         name,
         "cannot detect the format: the file contains no summary from etcd's benchmark tool, and "
             + header.map(FormatDetector::withoutFigures).orElse(CsvTables.NO_HEADER)
-            + "; if the file is in a supported format ("
-            + ImportFormat.labels()
-            + "), specify it with --from",
+            + formatAdvice(header.isPresent()),
         tables.unknownHeadings(csv));
+  }
+
+  private String formatAdvice(boolean hasHeader) {
+    if (lines.stream().anyMatch(line -> line.startsWith("DATA,"))) {
+      return "; for rows of rw-benchmark.sh, add --from " + ImportFormat.RW_HEATMAPS.label();
+    }
+    return hasHeader
+        ? ""
+        : "; put a header row such as 'members,operation,qps' above the figures, within the first "
+            + CsvTables.DETECTION_LINES
+            + " lines. For other formats, see --help";
   }
 
   private static boolean hasFigure(CsvTables.UnknownHeader header) {

@@ -12,6 +12,7 @@ import org.etcdbench.core.result.ScenarioResult;
  * @param etcdVersions the distinct etcd versions in the file
  * @param warnings one sentence for each assumption made or part ignored
  * @param readings how each table with results was read
+ * @param sizes the titles and names from which rows took their cluster size
  * @param unknownWords the headings and cells that were ignored, or whose meaning was guessed
  */
 public record ImportedFile(
@@ -22,6 +23,7 @@ public record ImportedFile(
     List<String> etcdVersions,
     List<String> warnings,
     List<TableReading> readings,
+    List<StatedSize> sizes,
     List<UnknownWord> unknownWords) {
 
   public ImportedFile {
@@ -32,6 +34,7 @@ public record ImportedFile(
     etcdVersions = List.copyOf(etcdVersions);
     warnings = List.copyOf(warnings);
     readings = List.copyOf(readings);
+    sizes = List.copyOf(sizes);
     unknownWords = List.copyOf(unknownWords);
   }
 }

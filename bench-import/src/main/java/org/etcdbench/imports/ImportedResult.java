@@ -22,7 +22,12 @@ public final class ImportedResult {
    * @throws ImportException if two rows have the same keys
    */
   public static void requireDistinctRows(List<ImportedFile> files) throws ImportException {
-    DistinctRows.check(files.stream().flatMap(file -> file.rows().stream()).toList(), "");
+    List<String> advice =
+        files.stream().map(file -> DistinctRows.advice(file.format())).distinct().toList();
+    DistinctRows.check(
+        files.stream().flatMap(file -> file.rows().stream()).toList(),
+        advice.size() == 1 ? advice.get(0) : DistinctRows.SEPARATELY,
+        files.stream().flatMap(file -> file.unknownWords().stream()).toList());
   }
 
   /**

@@ -14,11 +14,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts another tool's output into result rows. Thread-safe. */
 public final class Importer {
-  private static final String AS_RUNS =
-      ". To import them as runs of one test, put their command above them, with values in place of shell variables";
-
-  /** A Markdown code fence, common in output copied from chats and web pages. */
-  private static final Pattern FENCE = Pattern.compile("(?m)^[ \\t>]*(?:```|~~~)[\\w-]*[ \\t]*$");
+  /**
+   * A Markdown code fence, common in output copied from chats and web pages. Three tildes below
+   * three letters underline a title.
+   */
+  private static final Pattern FENCE =
+      Pattern.compile("(?m)^(?:[ \\t>]*```|(?<!^\\w{3}\\n)[ \\t>]*~~~)[\\w-]*[ \\t]*$");
 
   /** One frame of the progress bar of etcd's tools, such as {@code 5 / 60 [-->___] 8.33% 1 p/s}. */
   private static final Pattern PROGRESS =
@@ -84,6 +85,7 @@ public final class Importer {
             .flatMap(file -> file.notes().applied().stream())
             .collect(Collectors.toSet()));
     List<RowDraft> all = parsed.stream().flatMap(file -> file.drafts().stream()).toList();
+    checkSizes(parsed, all);
     OutputVariants.add(all);
     TableVariants.add(all);
     EndpointTargets.add(all);
@@ -100,11 +102,28 @@ public final class Importer {
     return List.copyOf(imported);
   }
 
-  /** An unread column can cause almost any error, since its rows lack what it says. */
+  private void checkSizes(List<Parsed> parsed, List<RowDraft> all) throws ImportException {
+    boolean anyStated = parsed.stream().anyMatch(file -> !file.notes().sizes().isEmpty());
+    for (Parsed file : parsed) {
+      try {
+        new ClusterSizes(file.name(), file.format(), file.notes())
+            .require(file.drafts(), all, anyStated);
+      } catch (ImportException e) {
+        throw withUnknownWords(e, file.notes());
+      }
+    }
+    if (!parsed.isEmpty()) {
+      ClusterSizes.warnOfDifferentLists(all, parsed.get(0).notes());
+    }
+  }
+
+  /** If a meaning can resolve the error, one command can give the unread columns theirs too. */
   private ImportException withUnknownWords(ImportException error, Notes notes) {
-    return new ImportException(
-        error,
-        spelled(Stream.concat(error.unknownWords().stream(), notes.unknownWords().stream())));
+    return error.unknownWords().isEmpty()
+        ? error
+        : new ImportException(
+            error,
+            spelled(Stream.concat(error.unknownWords().stream(), notes.unreadColumns().stream())));
   }
 
   private List<UnknownWord> spelled(Stream<UnknownWord> words) {
@@ -131,9 +150,8 @@ public final class Importer {
         rows.add(Repetitions.combined(runs));
       }
     }
-    boolean outputs =
-        file.drafts().get(0).origin().isPresent() && file.format() != ImportFormat.DBTESTER;
-    DistinctRows.check(rows, outputs ? AS_RUNS : notes.unread());
+    DistinctRows.check(
+        rows, DistinctRows.advice(file.format()) + notes.unread(), notes.unreadColumns());
     checkVersion(notes);
     return new ImportedFile(
         file.name(),
@@ -143,6 +161,7 @@ public final class Importer {
         notes.etcdVersions(),
         notes.warnings(),
         notes.readings(),
+        notes.sizes(),
         spelled(notes.unknownWords().stream()));
   }
 
@@ -162,17 +181,22 @@ public final class Importer {
               + "; each row must describe one test, not one request");
     }
     boolean json = text.stripLeading().startsWith("{");
-    List<String> lines = LogPrefix.removed(withoutLongLines(name, all, json ? new Notes() : notes));
+    List<String> shown = LogPrefix.removed(withoutLongLines(name, all, json ? new Notes() : notes));
+    List<String> lines = UnderlinedTitles.asHeadings(PastedDiagnostics.removed(name, shown, notes));
     Tables tables = new Tables(name, given, meanings, notes);
     ImportFormat format =
         forced == null ? new FormatDetector(text, lines, tables).format() : forced;
     List<RowDraft> drafts = drafts(format, text, lines, tables);
     new ContextKeys(name, given, notes).complete(drafts);
+    new ClusterSizes(name, format, notes).assign(drafts, given);
     for (RowDraft draft : drafts) {
       draft.complete(given, notes);
     }
     if (drafts.isEmpty()) {
-      throw new ImportException(name, "the file has no data rows");
+      throw new ImportException(
+          name,
+          "the file has no data rows"
+              + (forced == null ? "" : " in this format; omit --from to detect the format"));
     }
     UnreadThroughputs.warn(name, lines, drafts, notes);
     return new Parsed(name, content, format, drafts, notes);

@@ -16,6 +16,8 @@ final class Notes {
   private final Set<String> unread = new LinkedHashSet<>();
   private final Set<String> treated = new HashSet<>();
   private final Set<UnknownWord> unknownWords = new LinkedHashSet<>();
+  private final Set<UnknownWord> unreadColumns = new LinkedHashSet<>();
+  private final Set<StatedSize> sizes = new LinkedHashSet<>();
   private final Set<String> applied = new HashSet<>();
   private final BitSet readLines = new BitSet();
   private final List<TableReading> readings = new ArrayList<>();
@@ -60,6 +62,25 @@ final class Notes {
   /** Records a word whose meaning the user may want to give. */
   void unknown(UnknownWord word) {
     unknownWords.add(word);
+  }
+
+  /** Records an unknown heading in a table of results. Its column may hold what the rows lack. */
+  void unreadColumn(UnknownWord heading) {
+    unreadColumns.add(heading);
+    unknown(heading);
+  }
+
+  List<UnknownWord> unreadColumns() {
+    return List.copyOf(unreadColumns);
+  }
+
+  /** Records that rows took their cluster size from a title or a name. */
+  void size(StatedSize size) {
+    sizes.add(size);
+  }
+
+  List<StatedSize> sizes() {
+    return List.copyOf(sizes);
   }
 
   List<UnknownWord> unknownWords() {

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 
 /**
  * Tracks the titles that users put above the outputs of a tool, such as {@code ## Old build} or
- * {@code after defrag:}. The parts of the file's path are the outermost titles, with negative
- * levels. Numbers of repetitions and timestamps are dropped, because they name no difference
- * between tests. Not thread-safe.
+ * {@code after defrag:}, and {@link EchoedSettings}. The parts of the file's path are the outermost
+ * titles, with negative levels. Numbers of repetitions and timestamps are dropped, because they
+ * name no difference between tests, and so are cluster sizes, which become a key. Not thread-safe.
  */
 final class OutputTitles {
   private static final CharMatcher DECORATION = CharMatcher.anyOf("#=-*_>:：,/()[] \t");
@@ -39,7 +39,7 @@ final class OutputTitles {
   private static final Pattern REPETITION =
       Pattern.compile(
           "(?i)(?<![a-z])(?:run|repetition|repeat|rep|round|iteration|iter|attempt|trial|try|pass|test)"
-              + "[ _#-]{0,2}\\d+(?: ?(?:/|of) ?\\d+)?(?![.\\w])"
+              + "[ _#=-]{0,2}\\d+(?: ?(?:/|of) ?\\d+)?(?![.\\w])"
               + "|\\b(?:\\d+(?:st|nd|rd|th)|first|second|third|fourth|fifth) (?:run|round|attempt|try)"
               + "|第.{1,3}[次轮]|^\\d+[.)]?$"
               + "|"
@@ -50,7 +50,11 @@ final class OutputTitles {
 
   private static final Pattern EXTENSION = Pattern.compile("\\.[A-Za-z]{1,8}$");
 
+  /** A line such as {@code 3 nodes, SSD} does not replace a title such as {@code Before:}. */
+  private static final int SIZE_LABEL_LEVEL = Titles.NO_HEADING + 1;
+
   private final Map<Integer, String> byLevel = new HashMap<>();
+  private final Map<String, Integer> settingLevels = new HashMap<>();
   private final Titles sizes = new Titles();
   private final SectionTitles sections = new SectionTitles();
   private int nextLine;
@@ -75,15 +79,18 @@ final class OutputTitles {
     List<String> parts =
         Lists.reverse(Splitter.on('/').splitToList(EXTENSION.matcher(file).replaceFirst("")));
     for (int i = 0; i < parts.size(); i++) {
-      byLevel.put(-1 - i, parts.get(i));
+      byLevel.put(-1 - i, withoutSize(parts.get(i)));
     }
     return byLevel;
   }
 
   private static String withoutNumber(String name) {
-    return Titles.statesSize(name.replaceAll("[_-]", " "))
-        ? name
-        : DECORATION.trimFrom(FILE_NUMBER.matcher(name).replaceFirst(""));
+    return DECORATION.trimFrom(FILE_NUMBER.matcher(name).replaceFirst(""));
+  }
+
+  private static String withoutSize(String title) {
+    String rest = SizeWords.without(title);
+    return rest.equals(title) ? title : CharMatcher.anyOf(" _,:.-").trimFrom(rest);
   }
 
   static boolean isTimestamp(String text) {
@@ -91,7 +98,11 @@ final class OutputTitles {
   }
 
   static boolean isTitle(String line) {
-    return line.length() <= SectionTitles.MAX_CHARS && TITLE.matcher(line.strip()).matches();
+    String text = line.strip();
+    return !EchoedSettings.in(text).isEmpty()
+        || (line.length() <= SectionTitles.MAX_CHARS
+            && (TITLE.matcher(text).matches()
+                || (PROSE.matcher(text).matches() && Titles.isSizeLabel(text))));
   }
 
   /** Takes a line that is neither a command nor a known part of the tool's output. */
@@ -107,12 +118,30 @@ final class OutputTitles {
       sections.takeRemark(new TextTable.Line(number, text));
     }
     if (!isTitle(text)) {
+      if (PROSE.matcher(TIMESTAMP.matcher(text).replaceAll("")).matches()) {
+        sizes.mention(text);
+      }
       return;
     }
+    Map<String, String> settings = EchoedSettings.in(text);
     String title = withoutRepetition(text);
-    if (!title.isEmpty()) {
-      byLevel.put(Titles.level(text), title);
-      sizes.take(new TextTable.Line(number, text));
+    if (!settings.isEmpty()) {
+      settings.forEach(this::takeSetting);
+    } else if (!title.isEmpty()) {
+      int level = TITLE.matcher(text).matches() ? Titles.level(text) : SIZE_LABEL_LEVEL;
+      byLevel.put(level, withoutSize(title));
+      sizes.take(text);
+    }
+  }
+
+  /** Each name has a level of its own, so a variant has only the settings that differ. */
+  private void takeSetting(String name, String value) {
+    String setting = name + "=" + value;
+    if (SizeWords.in(setting).isEmpty()) {
+      int next = SIZE_LABEL_LEVEL + 1 + settingLevels.size();
+      byLevel.put(settingLevels.computeIfAbsent(name, any -> next), setting);
+    } else {
+      sizes.take(setting);
     }
   }
 
@@ -142,7 +171,8 @@ final class OutputTitles {
   /** Records the origin of a row, with the current titles. */
   void describe(RowDraft row, Map<String, String> settings, boolean repeatable) {
     row.origin(new Origin(settings, byLevel, repeatable));
-    sizes.current().ifPresent(row::titledSize);
+    sizes.ofResults().ifPresent(row::titledSize);
+    sizes.mentioned().ifPresent(row::mentionedSize);
     endOutput();
   }
 

@@ -2,6 +2,7 @@ package org.etcdbench.imports;
 
 import static org.etcdbench.core.util.Units.PERCENT;
 
+import com.google.common.base.Splitter;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -41,7 +42,8 @@ final class RowDraft {
   private boolean runOfSource;
   private @Nullable String run;
   private final List<UnreadOperation> unreadOperations = new ArrayList<>();
-  private Titles.@Nullable StatedSize titledSize;
+  private @Nullable StatedSize titledSize;
+  private @Nullable StatedSize mentionedSize;
   private List<SectionTitle> titles = List.of();
 
   /** A blank cell that may have been merged with the value above it. */
@@ -211,8 +213,32 @@ final class RowDraft {
   }
 
   /** Records the cluster size in a title above an output. */
-  void titledSize(Titles.StatedSize size) {
+  void titledSize(StatedSize size) {
     titledSize = size;
+  }
+
+  Optional<StatedSize> titledSize() {
+    return Optional.ofNullable(titledSize);
+  }
+
+  /** Records the last cluster size in any text above the row. */
+  void mentionedSize(StatedSize size) {
+    mentionedSize = size;
+  }
+
+  Optional<StatedSize> mentionedSize() {
+    return Optional.ofNullable(mentionedSize);
+  }
+
+  /** The number of addresses in the row's command; 0 without a command. */
+  int endpoints() {
+    String list =
+        origin()
+            .map(Origin::settings)
+            .or(() -> tableOrigin().map(TableOrigin::settings))
+            .map(settings -> settings.get(Origin.ENDPOINTS))
+            .orElse("");
+    return (int) Splitter.on(',').omitEmptyStrings().splitToStream(list).distinct().count();
   }
 
   /** Adds text to the variant, behind any that the user gives. */
@@ -223,7 +249,7 @@ final class RowDraft {
   /**
    * Adds the user's defaults.
    *
-   * @throws ImportException if a required key is still missing
+   * @throws ImportException if the operation is still missing, or a blank cell is ambiguous
    */
   void complete(GivenKeys given, Notes notes) throws ImportException {
     Optional<Operation> operation = given.operation();
@@ -238,18 +264,11 @@ final class RowDraft {
         notes.contradicts(key.getKey());
       }
     }
-    // the title of an output may count its endpoints, so the user's size takes precedence
-    Titles.StatedSize size = titledSize;
-    if (size != null && !scenario.fill(ScenarioKey.MEMBERS, Integer.toString(size.members()))) {
-      notes.warn(
-          "-p members overrides the title '"
-              + size.line().text()
-              + "' on line "
-              + size.line().number()
-              + "; omit it to take the cluster sizes from the titles");
+    refuseBlank(ScenarioKey.OPERATION);
+    if (scenario.get(ScenarioKey.OPERATION).isEmpty()) {
+      throw lacks("the operation", operationAdvice(), notes);
     }
-    require(ScenarioKey.OPERATION, "the operation", "operation=put (or range)", notes);
-    require(ScenarioKey.MEMBERS, "the number of members", "members=3", notes);
+    refuseBlank(ScenarioKey.MEMBERS);
     if (scenario.presumesRange() && tableOrigin == null) {
       notes.warn(
           "reads without their command line are taken to be of one key; for other reads, set -p operation=list, keys or count");
@@ -292,28 +311,36 @@ final class RowDraft {
     }
   }
 
-  private void require(ScenarioKey key, String what, String example, Notes notes)
-      throws ImportException {
+  private void refuseBlank(ScenarioKey key) throws ImportException {
     Blank blank = blanks.get(key);
-    if (scenario.get(key).isPresent()) {
-      return;
-    }
-    if (blank != null) {
+    if (blank != null && scenario.get(key).isEmpty()) {
       throw new ImportException(
           blank.place(),
           "the cell is blank and the value above it is "
               + blank.above()
               + ", so it may be a merged cell; enter the value");
     }
-    throw new ImportException(
+  }
+
+  /** A title such as {@code Lists} does not set the operation, but would contradict another. */
+  private String operationAdvice() {
+    return "set it for all rows with -p operation="
+        + SectionTitle.ofOperation(titles)
+            .map(title -> title.operations().iterator().next().label())
+            .orElse("put (or range)");
+  }
+
+  /** The error for a required value that neither the file nor the user gives. */
+  ImportException lacks(String what, String advice, Notes notes) {
+    return new ImportException(
         source,
         "does not specify "
             + what
             + notes.unread()
-            + (notes.unread().isEmpty() ? "; set" : ". If none of them holds it, set")
-            + " it for all rows with -p "
-            + example
-            + mismatch);
+            + (notes.unread().isEmpty() ? "; " : ". If none of them holds it, ")
+            + advice
+            + mismatch,
+        notes.unreadColumns());
   }
 
   private ScenarioResult row(Scenario known, ImportedFigures all) {

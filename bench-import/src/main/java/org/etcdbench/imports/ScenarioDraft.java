@@ -237,7 +237,8 @@ final class ScenarioDraft {
       return new ClosedLoad(conns, number(ScenarioKey.CLIENTS, 1));
     }
     if (known.containsKey(ScenarioKey.CLIENTS)) {
-      throw new IllegalArgumentException("clients and rate are mutually exclusive");
+      throw new IllegalArgumentException(
+          "clients and rate are mutually exclusive; remove one of them from -p, or skip its column, as in --as clients=ignore");
     }
     return new OpenLoad(
         conns,

@@ -11,7 +11,6 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.core.util.Units;
 import org.etcdbench.imports.Column.Subject;
 import org.jspecify.annotations.Nullable;
 
@@ -74,8 +73,8 @@ final class TableReader {
    * @param title the cluster size stated above the table, if any
    * @throws ImportException with the file, line and column of the error
    */
-  List<RowDraft> rows(Optional<Titles.StatedSize> title) throws ImportException {
-    columnNotes.unknownWords().forEach(notes::unknown);
+  List<RowDraft> rows(Optional<StatedSize> title) throws ImportException {
+    columnNotes.unknownWords().forEach(notes::unreadColumn);
     checkHeadings();
     List<IncludedRow> included = includedRows();
     for (IncludedRow row : included) {
@@ -130,22 +129,14 @@ final class TableReader {
     return labeled;
   }
 
-  private void takeTitle(Titles.StatedSize said, List<RowDraft> rows) {
+  private void takeTitle(StatedSize said, List<RowDraft> rows) {
     String members = Integer.toString(said.members());
     long silent =
         rows.stream().filter(row -> row.scenario().get(ScenarioKey.MEMBERS).isEmpty()).count();
     boolean column = columns.contains(Column.MEMBERS);
     if (silent > 0 && !column) {
       rows.forEach(row -> row.scenario().fill(ScenarioKey.MEMBERS, members));
-      notes.warn(
-          file
-              + ", line "
-              + said.line().number()
-              + ": assuming that the table below describes a cluster with "
-              + Units.count(said.members(), "member")
-              + ", based on '"
-              + said.line().text()
-              + "'");
+      notes.size(said);
     }
   }
 

@@ -2,7 +2,6 @@ package org.etcdbench.imports;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Converts the tables of one file to result rows, and skips those without results. */
 record Tables(String file, GivenKeys given, Meanings meanings, Notes notes) {
@@ -28,10 +27,11 @@ record Tables(String file, GivenKeys given, Meanings meanings, Notes notes) {
       TextTable table = tables.get(i);
       TableReader reader = readers.get(i);
       context.read(table.above());
-      Optional<Titles.StatedSize> title = titles.of(table);
+      table.above().forEach(line -> titles.take(line.text()));
       if (results ? reader.hasResults() : reader.hasFigures()) {
         markRead(table);
-        List<RowDraft> own = reader.rows(title);
+        List<RowDraft> own = reader.rows(titles.ofResults());
+        titles.mentioned().ifPresent(size -> own.forEach(row -> row.mentionedSize(size)));
         context.apply(own);
         rows.addAll(own);
       } else {

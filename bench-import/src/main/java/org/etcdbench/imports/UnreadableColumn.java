@@ -20,11 +20,16 @@ record UnreadableColumn(TranslatedTable table, int index, Column role, RowCells 
             .filter(cell -> cell.codePoints().anyMatch(Character::isLetter))
             .distinct()
             .toList();
-    boolean wrongRole =
-        role instanceof Column.Figure
-            ? !words.isEmpty() && unreadable.size() == table.table().values(index).size()
-            : words.isEmpty();
-    return wrongRole ? List.of(heading) : words.stream().map(Notes::cell).toList();
+    int values = table.table().values(index).size();
+    if (role instanceof Column.Figure) {
+      return !words.isEmpty() && unreadable.size() == values
+          ? List.of(heading)
+          : words.stream().map(Notes::cell).toList();
+    }
+    // a few numbers beyond a limit do not put the role in doubt
+    return words.isEmpty() && 2 * unreadable.size() > values
+        ? List.of(heading)
+        : (words.isEmpty() ? unreadable : words).stream().distinct().map(Notes::cell).toList();
   }
 
   private boolean isReadable(TextTable.Row row) {

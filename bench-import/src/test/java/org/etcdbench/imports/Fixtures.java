@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.etcdbench.core.result.BenchResult;
@@ -33,6 +34,37 @@ final class Fixtures {
 
   static ImportedFile fixture(String name, String... settings) throws ImportException {
     return read(name, text(name), settings);
+  }
+
+  /** The summary of 10,000 requests from 100 clients, as etcd's benchmark tool prints it. */
+  static String output(double perSec) {
+    return output(perSec, 100);
+  }
+
+  static String output(double perSec, int clients) {
+    double mean = clients / perSec;
+    return String.format(
+        Locale.ROOT,
+        """
+
+        Summary:
+          Total:\t%.4f secs.
+          Slowest:\t%.4f secs.
+          Fastest:\t%.4f secs.
+          Average:\t%.4f secs.
+          Stddev:\t0.0010 secs.
+          Requests/sec:\t%.4f
+
+        Latency distribution:
+          99%% in %.4f secs.
+
+        """,
+        10_000 / perSec,
+        4 * mean,
+        mean / 2,
+        mean,
+        perSec,
+        2 * mean);
   }
 
   static BenchResult result(List<ImportedFile> files) {

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
+import static org.etcdbench.imports.Fixtures.output;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ImportedFigures;
@@ -24,37 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RepetitionsTest {
   private static final String PUT = "$ benchmark --clients=100 put --val-size=256\n";
-
-  /** The summary of 10,000 requests from 100 clients. */
-  private static String output(double perSec) {
-    return output(perSec, 100);
-  }
-
-  private static String output(double perSec, int clients) {
-    double mean = clients / perSec;
-    return String.format(
-        Locale.ROOT,
-        """
-
-        Summary:
-          Total:\t%.4f secs.
-          Slowest:\t%.4f secs.
-          Fastest:\t%.4f secs.
-          Average:\t%.4f secs.
-          Stddev:\t0.0010 secs.
-          Requests/sec:\t%.4f
-
-        Latency distribution:
-          99%% in %.4f secs.
-
-        """,
-        10_000 / perSec,
-        4 * mean,
-        mean / 2,
-        mean,
-        perSec,
-        2 * mean);
-  }
 
   private static List<ScenarioResult> rows(String text) throws ImportException {
     return Fixtures.read("f", text, "members=3").rows();
@@ -173,6 +142,17 @@ class RepetitionsTest {
         "Run 1/2:|Run 2/2:|''",
         "# 2026-01-05 10:00|# 2026-01-05 10:05|''",
         "第一次：|第二次：|''",
+        "disk=ssd threads=8|disk=hdd threads=8|disk=ssd;disk=hdd",
+        "Running batch=1, fsync=on|Running batch=8, fsync=off|batch=1, fsync=on;batch=8, fsync=off",
+        "10:00:01 members=3 gc=40 run=1|10:00:09 members=3 gc=100 run=2|gc=40;gc=100",
+        "disk=ssd run=1 at=2026-01-05T10:00:00Z|disk=ssd run=2 at=2026-01-05T10:05:00Z|''",
+        "== iteration=1 ==|== iteration=2 ==|''",
+        "elapsed=12s exit=0|elapsed=14s exit=0|''",
+        "ETCDCTL_PASSWORD=a|ETCDCTL_PASSWORD=b|''",
+        "retrying backoff=1s|retrying backoff=2s|''",
+        "[bench] disk = 'local nvme'|[bench] disk = 'ceph'|disk=local nvme;disk=ceph",
+        "level=warn caller=a.go|level=warn caller=b.go|''",
+        "3 nodes, SSD|3 nodes, HDD|SSD;HDD",
         "$ sleep 5|Done|''"
       })
   void titlesDistinguishTestsUnlessTheyOnlyCountRuns(String one, String other, String expected)
@@ -182,16 +162,6 @@ class RepetitionsTest {
     assertThat(String.join(";", variants(rows(text)))).isEqualTo(expected);
   }
 
-  @Test
-  void titlesGiveTheClusterSizeUnlessTheUserDoes() throws ImportException {
-    String text = "## 3 nodes\n" + PUT + output(4000) + "## 5 nodes\n" + PUT + output(3000);
-
-    assertThat(Fixtures.read("f", text).rows())
-        .extracting(row -> row.scenario().members(), row -> row.scenario().variant())
-        .containsExactly(tuple(3, null), tuple(5, null));
-    assertThat(variants(rows(text))).containsExactly("3 nodes", "5 nodes");
-  }
-
   @ParameterizedTest
   @CsvSource({
     "put-1.txt,put-2.txt,''",
@@ -199,7 +169,8 @@ class RepetitionsTest {
     "old.txt,new.txt,old;new",
     "old/put1.log,new/put2.log,old;new",
     "etcd-3.4.txt,etcd-3.5.txt,etcd-3.4;etcd-3.5",
-    "nodes-3.txt,nodes-5.txt,nodes-3;nodes-5"
+    "3-nodes-1.txt,3-nodes-2.txt,''",
+    "old-3-nodes.txt,nodes_3_new.txt,old;new"
   })
   void fileNamesDistinguishTestsUnlessTheyOnlyCountRuns(String one, String other, String expected)
       throws ImportException {
@@ -209,6 +180,32 @@ class RepetitionsTest {
                 List.of(Map.entry(one, PUT + output(4000)), Map.entry(other, PUT + output(4100))));
 
     assertThat(String.join(";", variants(Fixtures.result(files).scenarios()))).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "Before/======|After/=====|Before;After",
+        "SSD/~~~|HDD/~~~|SSD;HDD",
+        "Shared volume/---|Local NVMe/---|Shared volume;Local NVMe",
+        "=====/Slow/=====/Disk/----|=====/Fast/=====/Disk/----|Slow;Fast",
+        "Disks/=====//Slow/^^^^|Fast/^^^^|Slow;Fast",
+        "$ date/Stock/========|$ date/Tuned/========|Stock;Tuned",
+        "Run 1/-----|Run 2/-----|''",
+        "Done./-----|Finished./-----|''"
+      })
+  void underlinedTitlesDistinguishTests(String one, String other, String expected)
+      throws ImportException {
+    String text =
+        (one + "/").replace('/', '\n')
+            + PUT
+            + output(4000)
+            + (other + "/").replace('/', '\n')
+            + PUT
+            + output(4100);
+
+    assertThat(String.join(";", variants(rows(text)))).isEqualTo(expected);
   }
 
   @Test

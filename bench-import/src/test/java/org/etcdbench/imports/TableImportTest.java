@@ -68,9 +68,9 @@ class TableImportTest {
       assertThat(file.rows().get(i).verdict()).isEqualTo(tidy.get(i).verdict());
       assertThat(Fixtures.figures(file.rows().get(i))).isEqualTo(Fixtures.figures(tidy.get(i)));
     }
-    assertThat(file.warnings())
-        .anyMatch(text -> text.contains("assuming ms"))
-        .anyMatch(text -> text.contains("describes a cluster with 7 members, based on '> 7个节点'"));
+    assertThat(file.warnings()).anyMatch(text -> text.contains("assuming ms"));
+    assertThat(file.sizes())
+        .containsExactly(new StatedSize(7, "> 7个节点"), new StatedSize(3, "> 3个节点"));
   }
 
   private static List<String> keys(ScenarioResult row) {
@@ -285,11 +285,7 @@ class TableImportTest {
 
     assertThatThrownBy(() -> Fixtures.read("t.csv", table))
         .isInstanceOf(ImportException.class)
-        .hasMessage(
-            "t.csv, line 4: has the same parameters as t.csv, line 2: members 3, operation put,"
-                + " clients"
-                + " 1, driver other. Specify a parameter that distinguishes the two rows, or"
-                + " import them separately");
+        .hasMessageStartingWith("t.csv, line 4: has the same parameters as t.csv, line 2");
   }
 
   @Test

@@ -158,6 +158,9 @@ class UserFilesTest {
       textBlock =
           """
           command-above-table.md | members=3 | 3 put 16 512 12 48 local qps=5200.0; 3 put 16 512 12 48 network qps=1900.0
+          rate-without-slash.csv | etcd_version=3.5 | 3 put qps=5210.4; 5 put qps=4630.8
+          linearizable-in-chinese.md | etcd_version=3.5 | 3 range linearizable 50 qps=21400.0; 3 range serializable 50 qps=48900.0
+          eleven-members.csv | etcd_version=3.5 | 3 put 50 qps=9100.0; 7 put 50 qps=7400.0; 11 put 50 qps=5900.0
           unit-second.md | members=3 operation=put | 3 put 4 p990=21.0 qps=610.25; 3 put 40 p990=37.0 qps=4920.5
           version-column.md | members=3 operation=put | 3 put 16 旧 p990=19.0 qps=2400.0; 3 put 16 新 p990=13.0 qps=3100.0
           flags-in-titles.md | members=3 operation=put | 3 put 16 64 8 p990=11.0 qps=1900.0; 3 put 16 8192 8 p990=24.0 qps=1150.0
@@ -170,6 +173,41 @@ class UserFilesTest {
     assertThat(read(file, settings.split(" ", -1)).rows())
         .extracting(UserFilesTest::said)
         .containsExactly(rows.split("; ", -1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "underlined-titles.rst, Shared volume, 6120.44, Local NVMe, 15480.91",
+    "labelled-outputs.log, disk=network, 3150.2, disk=local, 8820.7"
+  })
+  void labelsAboveOutputsBecomeTheirVariants(
+      String file, String first, double firstPerSec, String second, double secondPerSec)
+      throws Exception {
+    assertThat(read(file, "members=3", "operation=put").rows())
+        .extracting(row -> row.scenario().variant(), ScenarioResult::okPerSec)
+        .containsExactly(tuple(first, firstPerSec), tuple(second, secondPerSec));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "throughput_ops_sec, qps",
+    "tput, qps",
+    "thrpt (req/s), qps",
+    "avg_reqs_sec, qps",
+    "opsSec, qps",
+    "req_s, qps",
+    "kops_sec, kqps",
+    "writes_sec, write_qps",
+    "线性化读 QPS, linearizable_read_qps",
+    "可串行化读 QPS, serializable_read_qps",
+    "avg_req_s, latency_mean_s",
+    "p99_writes_sec, write_latency_p99_s",
+    "平均RT(ms), latency_mean_ms",
+    "n_nodes, members",
+    "total_sec, unread"
+  })
+  void readsTheHeadingsOfScripts(String heading, String role) {
+    assertThat(RoleNames.of(Headings.of(heading))).isEqualTo(role);
   }
 
   @Test
@@ -316,9 +354,6 @@ class UserFilesTest {
     assertThat(file.warnings())
         .isEqualTo(
             List.of(
-                "latency-without-unit.md, line 1: assuming that the table below describes a"
-                    + " cluster with"
-                    + " 5 members, based on '> 5个节点'",
                 "latency-without-unit.md, line 5, column 'latency': the latency has no unit;"
                     + " assuming ms, because throughput x latency then roughly matches the number"
                     + " of clients in 3 of 4 rows"));

@@ -2,13 +2,13 @@ package org.etcdbench.cli.imports;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.Invocations;
@@ -121,7 +121,6 @@ public final class ImportCommand implements Callable<Integer> {
     Importer plain = new Importer(given, format());
     List<ImportedFile> imported =
         read(Options.read(MeaningsAdvice.OPTION, () -> plain.withMeanings(meanings)));
-    printReading(imported);
     surroundings.leftovers().mayBe("an incomplete result may be left in " + folder.path());
     try (ResultStore store = ResultStore.create(folder.path(), surroundings.time().now(), name())) {
       return keep(
@@ -133,6 +132,7 @@ public final class ImportCommand implements Callable<Integer> {
                   settings,
                   given)
               .withInvocation(Invocations.of(spec)),
+          imported,
           store);
     } catch (IOException e) {
       throw new FailedException(ResultFiles.notSaved(e), e);
@@ -145,36 +145,36 @@ public final class ImportCommand implements Callable<Integer> {
   }
 
   private List<ImportedFile> read(Importer importer) {
-    List<ImportedFile> imported = List.of();
     try {
-      imported =
+      List<ImportedFile> imported =
           importer.read(
               files.stream().map(file -> Map.entry(file.toString(), text(file))).toList());
       ImportedResult.requireDistinctRows(imported);
       return imported;
     } catch (ImportException e) {
       List<String> lines = new ArrayList<>(List.of(String.valueOf(e.getMessage())));
-      lines.addAll(advice(Stream.concat(e.unknownWords().stream(), unknownWords(imported))));
+      lines.addAll(advice(e.unknownWords()));
       throw new UsageException(String.join(System.lineSeparator(), lines));
     }
   }
 
+  /** Follows the answer, also where both streams go to one terminal. */
   private void printReading(List<ImportedFile> imported) {
+    spec.commandLine().getOut().flush();
     PrintWriter err = spec.commandLine().getErr();
     ReadingLines.of(
             imported.stream().flatMap(file -> file.readings().stream()).toList(), detail.full())
         .forEach(err::println);
+    ReadingLines.sizes(imported.stream().flatMap(file -> file.sizes().stream()).toList())
+        .forEach(err::println);
     imported.stream()
         .flatMap(file -> file.warnings().stream())
         .forEach(warning -> err.println("# WARNING: " + warning));
-    advice(unknownWords(imported)).forEach(line -> err.println("# " + line));
+    advice(imported.stream().flatMap(file -> file.unknownWords().stream()).toList())
+        .forEach(line -> err.println("# " + line));
   }
 
-  private static Stream<UnknownWord> unknownWords(List<ImportedFile> imported) {
-    return imported.stream().flatMap(file -> file.unknownWords().stream());
-  }
-
-  private List<String> advice(Stream<UnknownWord> words) {
+  private List<String> advice(List<UnknownWord> words) {
     // a recorded command omits the options that only select the output
     List<Argument> typed = new ArrayList<>(Invocations.of(spec).arguments());
     if (json.asked()) {
@@ -182,14 +182,15 @@ public final class ImportCommand implements Callable<Integer> {
     } else if (detail.full()) {
       typed.add(new Argument("--full", null));
     }
-    return MeaningsAdvice.lines(words.toList(), typed, surroundings.screen().program());
+    return MeaningsAdvice.lines(words, typed, surroundings.screen().program());
   }
 
   private static String text(Path file) {
     try {
       return TextFile.read(file, MAX_BYTES);
     } catch (NoTextException e) {
-      throw new UsageException(file + ": " + e.getMessage());
+      String advice = Files.isDirectory(file) ? "; name its files, as in " + file.resolve("*") : "";
+      throw new UsageException(file + ": " + e.getMessage() + advice);
     } catch (NoSuchFileException e) {
       throw new UsageException(file + ": No such file or directory" + hint(file));
     } catch (IOException e) {
@@ -229,7 +230,8 @@ public final class ImportCommand implements Callable<Integer> {
     out.flush();
   }
 
-  private int keep(BenchResult result, ResultStore store) throws IOException {
+  private int keep(BenchResult result, List<ImportedFile> imported, ResultStore store)
+      throws IOException {
     Summary summary = Summary.of(result);
     SummaryOutput output = new SummaryOutput(surroundings.screen(), spec.commandLine().getOut());
     if (json.asked()) {
@@ -259,6 +261,7 @@ public final class ImportCommand implements Callable<Integer> {
           .forEach(out::println);
       out.flush();
     }
+    printReading(imported);
     err.println("# Result: " + store.directory());
     long usable = ImportedResult.usable(result);
     int all = result.scenarios().size();

@@ -3,11 +3,12 @@ package org.etcdbench.cli.imports;
 import java.util.ArrayList;
 import java.util.List;
 import org.etcdbench.core.util.Units;
+import org.etcdbench.imports.StatedSize;
 import org.etcdbench.imports.TableReading;
 import org.etcdbench.report.util.Groups;
 import org.etcdbench.report.write.Wrap;
 
-/** Shows how imported tables were read, in lines for standard error. */
+/** Shows how imported files were read, in lines for standard error. */
 final class ReadingLines {
   private static final int WIDTH = 80;
   private static final String INDENT = "#  ";
@@ -36,6 +37,20 @@ final class ReadingLines {
       lines.add("# Use --full for the columns of " + Units.count(others, "more table") + ".");
     }
     return lines;
+  }
+
+  /** Names the first title or name that gave each cluster size; empty if none did. */
+  static List<String> sizes(List<StatedSize> sizes) {
+    List<String> items =
+        Groups.by(sizes, StatedSize::members).values().stream()
+            .map(
+                alike ->
+                    alike.get(0).members()
+                        + " from '"
+                        + shortened(alike.get(0).text())
+                        + (alike.size() == 1 ? "'" : "' and " + (alike.size() - 1) + " more"))
+            .toList();
+    return items.isEmpty() ? List.of() : wrapped("# Members:", items);
   }
 
   private static List<String> describe(List<TableReading> tables, boolean full) {
