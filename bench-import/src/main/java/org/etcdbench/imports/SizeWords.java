@@ -50,10 +50,15 @@ final class SizeWords {
   private static final String NO_OTHER_COUNT =
       "(?!" + GAP + "(?:clients?|conn[a-z]*|threads?|ms|[kmg]?i?b)(?![a-z]|[\\s_:=-]*+\\d))";
 
+  /** {@code Writes to one node} names the endpoints of a test, in a cluster of any size. */
+  private static final String NO_TARGET =
+      "(?!(?<=(?:write|read|put|get|request|connection)s? (?:to|from|via) (?:a |only )?)(?:1|one|single)\\b)";
+
   private static final Pattern SIZE =
       Pattern.compile(
           "(?i)(?<![a-z\\d]|\\d[.,])"
               + NO_OTHER_VALUE
+              + NO_TARGET
               + "(?<before>"
               + NUMBERS
               + ")"

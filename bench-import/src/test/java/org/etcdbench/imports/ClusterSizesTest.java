@@ -65,6 +65,7 @@ class ClusterSizesTest {
           members: 3, 5, 7           | 3 5 7
           node-2                     | ''
           server3                    | ''
+          Writes to one node         | ''
           节点1                      | ''
           all-members-8              | ''
           Members: 64 clients        | ''
