@@ -348,6 +348,16 @@ class SizeChangesTest {
   }
 
   @Test
+  void importSuggestsNoRunWithMoreMembersThanCanBeStarted() throws IOException {
+    String three = "3,put,leader,100,100,256,9100";
+    String eleven = "11,put,leader,100,100,256,5900";
+
+    assertThat(suggestedRuns(table(three, "7,put,leader,100,100,256,7400", eleven)))
+        .containsExactly("run quick");
+    assertThat(suggestedRuns(table(three, eleven))).isEmpty();
+  }
+
+  @Test
   void compareSuggestsSlowMembersOnlyForALossThatEqualOnesDoNotExplain() throws IOException {
     String three = "3,put,all,100,100,256,1000";
 
