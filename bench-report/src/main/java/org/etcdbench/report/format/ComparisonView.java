@@ -118,7 +118,7 @@ public final class ComparisonView {
             () ->
                 List.of(
                     new Section(
-                        "figures",
+                        "comparison",
                         "Figures of each result",
                         "Compare them only within a table.",
                         changes.sides().stream().map(ComparisonView::figures).toList()),

@@ -82,6 +82,7 @@ public final class SizeChangesAnswer {
           pair -> sentences.add(Role.CONDITION, referenceSentence(pair, pair.share().isPresent())));
     }
     return sentences
+        .add(Role.CONDITION, explainedLosses())
         .add(Role.CONDITION, largerLoss())
         .add(
             Role.CONDITION,
@@ -103,8 +104,8 @@ public final class SizeChangesAnswer {
           beyondEqual ? notCount + ", but slow members could." : "Slow members could explain this.";
       case MORE_THAN_SIMULATED ->
           beyondEqual
-              ? notCount + ", and slow members would need longer delays than the simulated ones."
-              : "It would take longer delays than the simulated ones to explain this.";
+              ? notCount + ", and the loss exceeds that of the simulated slow members."
+              : "The loss exceeds that of the simulated slow members.";
       case LESS_THAN_SIMULATED -> "Shorter delays than the simulated ones could explain this.";
       case UNDECIDED -> "The other results cannot say why.";
     };
@@ -206,7 +207,13 @@ public final class SizeChangesAnswer {
     return where
         + (focus.size() == 1 ? " it " : ", that of " + words.of(row) + " ")
         + moves(pair)
-        + (focus.size() == 1 ? "" : " instead of " + amount(pair.subject().change().ratio()))
+        + (focus.size() == 1
+            ? ""
+            : " ("
+                + changes.subject().name()
+                + ": "
+                + amount(pair.subject().change().ratio())
+                + ")")
         + (withInference && pair.subject().isLoss() ? ", " + inference(pair) : "")
         + ".";
   }
@@ -233,7 +240,7 @@ public final class SizeChangesAnswer {
           pair.share()
               .map(
                   share -> "so the member count explains " + share.text() + " of the added latency")
-              .orElse("so it would take longer delays to explain that loss");
+              .orElse("so it would take more slow members or longer delays to explain that loss");
       case SIMILAR -> couldExplain(slow ? "such members" : "the member count");
       case SMALLER -> couldExplain(slow ? "shorter delays" : "the member count");
       case UNKNOWN -> "but these members queued for the same CPUs; to decide, use separate --hosts";
@@ -242,6 +249,19 @@ public final class SizeChangesAnswer {
 
   private static String couldExplain(String cause) {
     return "so " + cause + " could explain that loss";
+  }
+
+  /** Keeps one open loss from hiding that the others are normal. */
+  private Optional<String> explainedLosses() {
+    long explained =
+        focus.stream().filter(row -> row.conclusion() == SizeRow.Conclusion.MEMBER_COUNT).count();
+    return Optional.of(
+            "The member count could explain "
+                + explained
+                + " of these "
+                + focus.size()
+                + " losses.")
+        .filter(any -> explained > 0 && explained < focus.size());
   }
 
   /** Keeps a conclusion about a small loss from being taken for one about the whole result. */
