@@ -44,7 +44,7 @@ class ImportAdviceTest {
 
   @TempDir Path directory;
 
-  /** What the user has and types. */
+  /** The files and the arguments of an import. */
   private record Input(List<String> names, List<String> texts, String options) {
     static Input of(String options, String... texts) {
       return new Input(List.of("a", "b").subList(0, texts.length), List.of(texts), options);

@@ -282,6 +282,25 @@ class SizeChangesTest {
   }
 
   @Test
+  void measuredResultsFromDifferentMachinesHaveBothTheirChangesAndTheirFigures()
+      throws IOException {
+    Path other = Files.createDirectories(directory.resolve("other")).resolve("run.json");
+    Files.writeString(
+        other,
+        Files.readString(Path.of(QUICK, "run.json"))
+            .replace("AMD EPYC", "Xeon")
+            .replace("20270105T195726Z", "20270105T000000Z"));
+    JsonNode json = json(other.toString(), QUICK, "--ignore-fingerprint");
+
+    assertThat(json.get("compared_by").asText()).isEqualTo("result");
+    assertThat(json.get("size_conclusion").asText()).isEqualTo("member_count");
+    assertThat(json.get("size_changes").valueStream())
+        .filteredOn(pair -> pair.at("/reference/basis").asText().equals("estimated"))
+        .extracting(pair -> pair.get("conclusion").asText())
+        .containsExactly("member_count", "member_count", "no_loss", "no_loss");
+  }
+
+  @Test
   void resultsThatMayBeFromTheSameMachinesAreComparedByTheirFigures() throws IOException {
     assertThat(json(imported(HAND_MADE), imported(HAND_MADE)).get("compared_by").asText())
         .isEqualTo("result");

@@ -102,7 +102,7 @@ public final class SizeAdvice {
         .orElse(List.of());
   }
 
-  /** What to do if nothing can be compared, and no built-in profile can help. */
+  /** The advice if nothing can be compared, and no built-in profile can help. */
   static String withoutCommand(SizeChanges changes) {
     return changes.changes().isEmpty()
         ? "Import a table in which one valid test has two sizes."

@@ -85,7 +85,7 @@ public record SizeChanges(
             changes ->
                 changes.rows().stream()
                     .flatMap(row -> row.pairs().stream())
-                    .anyMatch(pair -> !pair.subject().sharedCpus() && !pair.isBound()));
+                    .anyMatch(pair -> !pair.isBound()));
   }
 
   private static SizeChanges of(

@@ -111,7 +111,7 @@ public final class SizeChangesAnswer {
     };
   }
 
-  /** What to check on the subject's cluster; empty unless its writes need another cause. */
+  /** The checks for the subject's cluster; empty unless its writes need another cause. */
   public Optional<String> check() {
     return Optional.of(MemberChecks.DISKS_AND_DISTANCE)
         .filter(

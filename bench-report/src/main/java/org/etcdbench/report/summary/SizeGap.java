@@ -20,7 +20,7 @@ public record SizeGap(ScenarioResult row, Reason reason, String why) {
   public enum Reason {
     /** The row or its baseline is invalid. */
     INVALID,
-    /** The test lacks the baseline size, or any other, or a figure that both sizes have. */
+    /** The test lacks one of two sizes, or a figure at both that says something about etcd. */
     NO_CHANGE,
     /** Only an unknown key could decide between several counterparts. */
     AMBIGUOUS,

@@ -12,6 +12,7 @@ import org.etcdbench.report.compare.Comparison;
 
 /** Finds the counterparts of each change of a result, and the reason for each row without one. */
 final class SizeMatching {
+  private final SizeChanges.Side subject;
   private final List<Reference> references;
   private final List<SizeRow> rows = new ArrayList<>();
   private final List<SizeGap> gaps = new ArrayList<>();
@@ -33,6 +34,7 @@ final class SizeMatching {
    * @param selected the subject's tests that count
    */
   SizeMatching(SizeChanges.Side subject, List<SizeChanges.Side> others, Set<Scenario> selected) {
+    this.subject = subject;
     this.references =
         others.stream()
             .map(side -> new Reference(side, ClosestTests.in(side.result()), changes(side)))
@@ -58,6 +60,11 @@ final class SizeMatching {
   }
 
   private void add(TestChange change) {
+    if (change.sharedCpus() && !subject.hasSlowMembers()) {
+      gaps.add(
+          new SizeGap(change.row(), SizeGap.Reason.NO_CHANGE, "members queued for the same CPUs"));
+      return;
+    }
     List<ChangePair> pairs = references.stream().flatMap(one -> one.pair(change).stream()).toList();
     rows.add(new SizeRow(change, pairs));
     if (pairs.isEmpty()) {

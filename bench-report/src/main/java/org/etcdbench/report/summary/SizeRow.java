@@ -16,7 +16,7 @@ public record SizeRow(TestChange subject, List<ChangePair> pairs) {
     pairs = List.copyOf(pairs);
   }
 
-  /** What the counterparts say about the loss of the larger cluster. */
+  /** The conclusion from the counterparts about the loss of the larger cluster. */
   public enum Conclusion {
     NO_LOSS("no loss"),
     /** Equal members lose as much, or more. */

@@ -21,6 +21,7 @@ import org.etcdbench.report.summary.HeadlineChange;
 import org.etcdbench.report.summary.Mark;
 import org.etcdbench.report.summary.SizeChanges;
 import org.etcdbench.report.summary.SizeRow;
+import org.etcdbench.report.summary.TestChange;
 import org.etcdbench.report.util.Texts;
 
 /** Each test's change in all results side by side, as a table and as a chart. */
@@ -54,7 +55,7 @@ final class SizeChangesTable {
     return Texts.join(", ", Texts.join(" in ", "Change", metric), load);
   }
 
-  /** What the row shares with its neighbors, but not with all rows; may be empty. */
+  /** The heading of the row's group, without settings that all rows share; may be empty. */
   private String group(SizeRow row) {
     HeadlineChange change = row.subject().change();
     return Texts.join(
@@ -82,7 +83,7 @@ final class SizeChangesTable {
             row -> group(row).isEmpty() ? "" : group(row) + ":",
             row -> {
               List<Cell> cells = new ArrayList<>(List.of(Cell.of(row.subject().change().test())));
-              cells.add(cell.apply(row.subject().change().change()));
+              cells.add(marked(mark(row.subject()), cell.apply(row.subject().change().change())));
               for (SizeChanges.Side side : changes.references()) {
                 cells.add(row.with(side).map(pair -> cell(pair, cell)).orElse(Cell.of("-")));
               }
@@ -101,17 +102,20 @@ final class SizeChangesTable {
       return Cell.of("unknown");
     }
     Cell cell = format.apply(pair.reference().change().change());
-    return new Cell(
-        Texts.join(" ", mark(pair), cell.text()),
-        cell.below(),
-        pair.isBound() ? Tone.NEUTRAL : cell.tone());
+    return marked(
+        mark(pair), pair.isBound() ? new Cell(cell.text(), cell.below(), Tone.NEUTRAL) : cell);
+  }
+
+  private static Cell marked(String mark, Cell cell) {
+    return new Cell(Texts.join(" ", mark, cell.text()), cell.below(), cell.tone());
   }
 
   private static String mark(ChangePair pair) {
-    if (pair.reference().change().basis() == HeadlineChange.Basis.ESTIMATED) {
-      return ESTIMATE;
-    }
-    return pair.isBound() ? Mark.SHARED_CPUS.symbol() : "";
+    return pair.isBound() ? Mark.SHARED_CPUS.symbol() : mark(pair.reference());
+  }
+
+  private static String mark(TestChange change) {
+    return change.change().basis() == HeadlineChange.Basis.ESTIMATED ? ESTIMATE : "";
   }
 
   private Stream<ChangePair> knownPairs(SizeRow row) {
@@ -130,8 +134,11 @@ final class SizeChangesTable {
   String legend(boolean shares) {
     Set<String> marks =
         rows.stream()
-            .flatMap(this::knownPairs)
-            .map(SizeChangesTable::mark)
+            .flatMap(
+                row ->
+                    Stream.concat(
+                        Stream.of(mark(row.subject())),
+                        knownPairs(row).map(SizeChangesTable::mark)))
             .collect(Collectors.toSet());
     return Texts.join(
         " ",
