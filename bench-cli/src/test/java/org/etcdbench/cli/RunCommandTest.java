@@ -230,7 +230,7 @@ class RunCommandTest {
 
     CliRun report = CliRun.run("report", result().toString(), "--format", "xml");
 
-    refused(report, "--format", "'xml'", "text, md, html, jmh, json, csv");
+    refused(report, "--format", "'xml'", "text, md, html, table, jmh, json, csv");
   }
 
   @Test

@@ -148,8 +148,8 @@ public final class CompareCommand implements Callable<Integer> {
             comparison(asked.orElseGet(() -> defaultKey(results)), results),
             given.usual(),
             given.byMetric());
-    Optional<SizeChanges> changes = SizeChanges.of(comparison, results);
-    if (changes.filter(SizeChanges::excludesFigures).isPresent()) {
+    Optional<SizeChanges> changes = SizeChanges.ofImport(comparison, results);
+    if (changes.isPresent()) {
       return compareChanges(changes.get(), comparison, results);
     }
     Comparability comparability = new Comparability(results, ImportLimits.measured(comparison));
@@ -283,7 +283,7 @@ public final class CompareCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     SummaryOutput output = new SummaryOutput(surroundings.screen(), out);
     Comparison shown = several ? comparison.shared() : comparison;
-    Optional<SizeChanges> changes = SizeChanges.of(comparison, results);
+    Optional<SizeChanges> changes = SizeChanges.ofMeasured(comparison, results);
     Document answer =
         changes
             .map(SizeChangesView::of)

@@ -21,6 +21,7 @@ import org.etcdbench.imports.ImportedSamples;
 import org.etcdbench.report.doc.Block;
 import org.etcdbench.report.format.ComparisonJson;
 import org.etcdbench.report.format.ComparisonView;
+import org.etcdbench.report.summary.SizeChanges;
 import org.etcdbench.report.util.Results;
 import org.etcdbench.report.view.detail.OmissionView;
 import org.etcdbench.testing.tier.QuickSystemTest;
@@ -58,6 +59,37 @@ class OmissionTest {
     }
 
     assertThat(checked).isGreaterThan(SEEDS / 3);
+  }
+
+  @Test
+  void comparesOrNamesEachRowOfAnImportThatIsNotABaseline() throws IOException {
+    int checked = 0;
+    for (List<BenchResult> results : SAMPLES) {
+      SizeChanges changes =
+          SizeChanges.ofImport(ImportMatching.by(new ComparedKey.OfResult(), results), results)
+              .orElse(null);
+      if (changes == null) {
+        continue;
+      }
+      Comparison bySize = changes.subject().bySize();
+      long baselines =
+          ComparedRows.of(bySize.shared())
+              .filter(row -> row.value().equals(bySize.base().orElseThrow()))
+              .count();
+
+      assertThat(baselines + changes.rows().size() + changes.gaps().size())
+          .isEqualTo(changes.subject().result().scenarios().size());
+      if (!changes.rows().isEmpty()) {
+        StringBuilder json = new StringBuilder();
+        ComparisonJson.write(changes, results, json);
+        assertThat(new ObjectMapper().readTree(json.toString()).get("not_compared"))
+            .hasSameSizeAs(changes.gaps());
+        assertThat(ComparisonView.page(changes, List.of()).sections().get()).isNotEmpty();
+      }
+      checked++;
+    }
+
+    assertThat(checked).isPositive();
   }
 
   @Test

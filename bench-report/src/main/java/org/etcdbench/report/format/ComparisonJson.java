@@ -45,7 +45,7 @@ public final class ComparisonJson {
     Comparison compared = results.size() > 1 ? comparison.shared() : comparison;
     Summary summary = Summary.of(compared, results);
     AnswerJson.putHeadline(object, summary.headline().changes());
-    SizeChanges.of(comparison, results)
+    SizeChanges.ofMeasured(comparison, results)
         .ifPresent(changes -> AnswerJson.putSizeChanges(object, changes));
     if (InvocationSpread.appliesTo(comparison)) {
       object.put("start_spread", InvocationSpread.isAssumed(comparison) ? "assumed" : "given");

@@ -57,7 +57,7 @@ public final class ComparisonView {
                 .toList()));
     Summary summary = Summary.of(compared, results);
     opening.addAll(
-        SizeChanges.of(comparison, results)
+        SizeChanges.ofMeasured(comparison, results)
             .map(changes -> SizeChangesView.of(changes).summary())
             .orElseGet(() -> AnswerView.ofComparison(summary)));
     opening.add(SetupDifferenceView.of(results));
@@ -84,7 +84,8 @@ public final class ComparisonView {
     Comparison compared = results.size() > 1 ? comparison.shared() : comparison;
     Comparison shown = CompletedRuns.of(compared, results);
     Summary summary = Summary.of(compared, results);
-    Optional<Document> ofChanges = SizeChanges.of(comparison, results).map(SizeChangesView::of);
+    Optional<Document> ofChanges =
+        SizeChanges.ofMeasured(comparison, results).map(SizeChangesView::of);
     Document first = ofChanges.orElseGet(() -> SummaryView.withCharts(summary, shown));
     List<Block> blocks =
         new ArrayList<>(

@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -27,15 +26,9 @@ import org.etcdbench.report.util.Results;
  * @param references the others, with equal members before slow ones
  * @param changes all changes of the subject, also those without a counterpart
  * @param gaps the rows of the subject that are not compared
- * @param excludesFigures whether the figures must not be compared at all, because an imported table
- *     meets members that etcd-bench started
  */
 public record SizeChanges(
-    Side subject,
-    List<Side> references,
-    List<SizeRow> changes,
-    List<SizeGap> gaps,
-    boolean excludesFigures) {
+    Side subject, List<Side> references, List<SizeRow> changes, List<SizeGap> gaps) {
   private static final ComparedKey MEMBERS = new ComparedKey.OfScenario(ScenarioKey.MEMBERS);
 
   /**
@@ -50,7 +43,7 @@ public record SizeChanges(
     }
   }
 
-  /** The changes that have a counterpart; empty only if the figures are excluded too. */
+  /** The changes that have a counterpart. */
   public List<SizeRow> rows() {
     return changes.stream().filter(row -> !row.pairs().isEmpty()).toList();
   }
@@ -60,27 +53,36 @@ public record SizeChanges(
   }
 
   /**
-   * Present if an imported result of several sizes meets members that etcd-bench started, or if two
-   * other results from different machines have a change in common.
+   * Present if an imported result of several sizes meets members that etcd-bench started. Their
+   * figures must not be compared, even if they have no change in common.
    *
    * @param comparison by result or by size; it selects the rows, and any size as the baseline
    */
-  public static Optional<SizeChanges> of(Comparison comparison, List<BenchResult> results) {
-    if (!comparison.key().equals(MEMBERS) && !(comparison.key() instanceof ComparedKey.OfResult)) {
-      return Optional.empty();
-    }
-    OptionalInt table =
-        IntStream.range(0, results.size())
-            .filter(i -> results.get(i).imported() && sizes(results.get(i)).size() > 1)
-            .findFirst();
-    if (table.isPresent() && results.stream().anyMatch(SizeChanges::isManaged)) {
-      return Optional.of(of(comparison, results, table.getAsInt(), true));
-    }
-    if (results.size() != 2 || !areMeasuredOnDifferentMachines(results)) {
+  public static Optional<SizeChanges> ofImport(Comparison comparison, List<BenchResult> results) {
+    return IntStream.range(0, results.size())
+        .filter(i -> results.get(i).imported() && sizes(results.get(i)).size() > 1)
+        .boxed()
+        .findFirst()
+        .filter(
+            any ->
+                isByResultOrSize(comparison) && results.stream().anyMatch(SizeChanges::isManaged))
+        .map(table -> of(comparison, results, table));
+  }
+
+  /**
+   * Present if two measured results from different machines have a change in common. It leads the
+   * comparison of their figures.
+   *
+   * @param comparison as for {@link #ofImport}
+   */
+  public static Optional<SizeChanges> ofMeasured(Comparison comparison, List<BenchResult> results) {
+    if (!isByResultOrSize(comparison)
+        || results.size() != 2
+        || !areMeasuredOnDifferentMachines(results)) {
       return Optional.empty();
     }
     boolean onlyFirstIsLocal = Results.isLocal(results.get(0)) && !Results.isLocal(results.get(1));
-    return Optional.of(of(comparison, results, onlyFirstIsLocal ? 1 : 0, false))
+    return Optional.of(of(comparison, results, onlyFirstIsLocal ? 1 : 0))
         .filter(
             changes ->
                 changes.rows().stream()
@@ -88,8 +90,12 @@ public record SizeChanges(
                     .anyMatch(pair -> !pair.isBound()));
   }
 
+  private static boolean isByResultOrSize(Comparison comparison) {
+    return comparison.key().equals(MEMBERS) || comparison.key() instanceof ComparedKey.OfResult;
+  }
+
   private static SizeChanges of(
-      Comparison comparison, List<BenchResult> results, int subjectIndex, boolean excludesFigures) {
+      Comparison comparison, List<BenchResult> results, int subjectIndex) {
     List<BenchResult> others = new ArrayList<>(results);
     BenchResult subject = others.remove(subjectIndex);
     others.sort(Comparator.comparing(Simulation::hasSlowMembers));
@@ -112,8 +118,7 @@ public record SizeChanges(
             .collect(Collectors.toSet());
     List<Side> references = sides.subList(1, sides.size());
     SizeMatching matching = new SizeMatching(sides.get(0), references, selected);
-    return new SizeChanges(
-        sides.get(0), references, matching.rows(), matching.gaps(), excludesFigures);
+    return new SizeChanges(sides.get(0), references, matching.rows(), matching.gaps());
   }
 
   private static String smallest(Comparison bySize) {

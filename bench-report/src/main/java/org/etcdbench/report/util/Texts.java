@@ -13,6 +13,15 @@ public final class Texts {
     return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(separator));
   }
 
+  /** Ends a summary's sentence with the first of these names, and the number of the others. */
+  public static String firstOf(List<String> names, int maxNamed) {
+    int named = names.size() > maxNamed ? maxNamed - 1 : names.size();
+    return String.join("; ", names.subList(0, named))
+        + (named < names.size()
+            ? "; and " + (names.size() - named) + " more, which --full lists."
+            : ".");
+  }
+
   /** The value that all elements share; empty if they differ or there are none. */
   public static String common(Stream<String> values) {
     List<String> distinct = values.distinct().toList();

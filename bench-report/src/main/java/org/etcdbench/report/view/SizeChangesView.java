@@ -17,7 +17,6 @@ import org.etcdbench.report.summary.SizeChangesAnswer;
 import org.etcdbench.report.summary.SizeGap;
 import org.etcdbench.report.util.Groups;
 import org.etcdbench.report.util.Texts;
-import org.etcdbench.report.view.detail.OmissionView;
 
 /**
  * The first screen of a comparison of changes: the answer, each test's changes, and what is left
@@ -154,7 +153,6 @@ public final class SizeChangesView {
             "Not compared ("
                 + why
                 + "): "
-                + OmissionView.listed(
-                    gaps.stream().map(gap -> words.of(gap.row())).toList(), maxNamed));
+                + Texts.firstOf(gaps.stream().map(gap -> words.of(gap.row())).toList(), maxNamed));
   }
 }

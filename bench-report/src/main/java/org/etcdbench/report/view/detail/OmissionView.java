@@ -17,6 +17,7 @@ import org.etcdbench.report.compare.SideNames;
 import org.etcdbench.report.doc.Block;
 import org.etcdbench.report.doc.Document;
 import org.etcdbench.report.util.Groups;
+import org.etcdbench.report.util.Texts;
 
 /** Names the tests that a comparison leaves out, by reason. */
 public final class OmissionView {
@@ -58,7 +59,7 @@ public final class OmissionView {
             Groups.map(
                 omissions,
                 this::heading,
-                (heading, some) -> heading + " " + listed(names(some), maxNamed)));
+                (heading, some) -> heading + " " + Texts.firstOf(names(some), maxNamed)));
     otherKeys().ifPresent(paragraphs::add);
     return paragraphs;
   }
@@ -74,15 +75,6 @@ public final class OmissionView {
                     new Block.Group(heading, List.of(new Block.Items(names(some))))));
     otherKeys().map(Block.Prose::new).ifPresent(blocks::add);
     return blocks;
-  }
-
-  /** Ends a sentence with the first of these tests, and the number of the others. */
-  public static String listed(List<String> names, int maxNamed) {
-    int named = names.size() > maxNamed ? maxNamed - 1 : names.size();
-    return String.join("; ", names.subList(0, named))
-        + (named < names.size()
-            ? "; and " + (names.size() - named) + " more, which --full lists."
-            : ".");
   }
 
   private List<String> names(List<Omission> some) {
