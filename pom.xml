@@ -405,6 +405,10 @@
             <!-- main and test code share packages, so generated package-info classes would be duplicates -->
             <createMissingPackageInfoClass>false</createMissingPackageInfoClass>
             <parameters>true</parameters>
+            <compilerArgs combine.children="append">
+              <!-- linking each concatenation at its first use would slow every start of a command -->
+              <arg>-XDstringConcat=inline</arg>
+            </compilerArgs>
           </configuration>
         </plugin>
         <plugin>
@@ -641,7 +645,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <compilerArgs>
+              <compilerArgs combine.children="append">
                 <!-- the processing and classfile warnings concern third-party annotations -->
                 <arg>-Xlint:all,-processing,-classfile,-serial</arg>
                 <arg>${lint.javac}</arg>

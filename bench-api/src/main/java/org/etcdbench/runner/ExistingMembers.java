@@ -73,15 +73,12 @@ record ExistingMembers(
     try (ExistingClusters there =
         new ExistingClusters(
             ExistingSettings.of(urls, "names"), to.access(), MemberFacts.NONE, options.time())) {
-      // read the names first, because this call explains why an endpoint is unusable
-      List<String> names = there.names();
+      ExistingClusters.Members members = there.members();
       return new ExistingMembers(
           urls,
           to.access(),
           site.safety(),
-          there.listed(),
-          names,
-          there.statuses(),
+          members.listed(), members.names(), members.statuses(),
           options.time());
     }
   }

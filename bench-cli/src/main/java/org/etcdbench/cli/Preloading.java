@@ -1,5 +1,7 @@
 package org.etcdbench.cli;
 
+import org.etcdbench.cluster.grpc.GrpcLoop;
+
 import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.access.TlsMaterial;
@@ -25,12 +27,14 @@ final class Preloading {
       inBackground(ResultStore::prepareToLoad);
     } else if (MEASURING_COMMANDS.contains(args[0])) {
       inBackground(Preloading::forMeasuring);
+    } else if (args[0].equals("cluster")) {
+      inBackground(GrpcLoop::prepare);
     }
   }
 
   /** In the order of their first use. */
   private static void forMeasuring() {
-    // loads Netty's native transport
+    GrpcLoop.prepare();
     var unusedDetail = Drivers.detail(DriverKind.LEAN);
     var unusedContext = TlsMaterial.DEFAULT.sslContext();
     ResultStore.prepareToSave();

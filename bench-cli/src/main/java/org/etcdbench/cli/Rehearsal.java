@@ -1,5 +1,10 @@
 package org.etcdbench.cli;
 
+import java.io.IOException;
+import java.util.ArrayList;
+import org.etcdbench.core.result.store.LatestLink;
+import org.etcdbench.core.run.loopback.LoopbackMetrics;
+
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,43 +27,54 @@ final class Rehearsal {
       "run quick --driver loopback -p load=1/1 -p operation=range -p generator-warmup=0s"
           + " -p warmup.iterations=0 -p measurement.time=10ms --out";
 
+  private final List<String> failed = new ArrayList<>();
+
   private Rehearsal() {}
 
   /**
    * Saves the results under the directory {@code args[0]}. Further arguments may name results of
    * real members, whose reports need code that no result without members reaches.
    */
-  public static void main(String[] args) throws ClusterException {
-    // the gRPC server below logs a stack trace whenever a command asks it for metrics
+  public static void main(String[] args) throws ClusterException, IOException {
     Main.silenceGrpc();
-    String out = args[0];
-    String latest = Path.of(out, "latest").toString();
-    call("--help");
-    call("run --help");
-    if (call(RUN, out) == ExitCode.FAILED) {
-      throw new IllegalStateException("the class-loading run failed in " + out);
-    }
-    call("report", latest);
-    Stream.of(args)
-        .skip(1)
-        .filter(path -> Files.exists(Path.of(path)))
-        .forEach(path -> call("report", path));
-    call("compare --full", latest);
-    call("trend", out);
-    try (LoopbackCluster own = LoopbackCluster.start(List.of("m1"))) {
-      String url = own.endpoints().get(0).uri().toString();
-      call("cluster status --endpoints", url);
-      call("benchmark range key --target-leader --total=100 --endpoints", url, "--out", out);
-      call("benchmark put --conns=2 --clients=2 --total=100 --endpoints", url, "--out", out);
-    }
+    List<Path> realResults = Stream.of(args).skip(1).map(Path::of).filter(Files::exists).toList();
+    // the launcher keeps this in a log; an incomplete archive is still faster than none
+    rehearse(Path.of(args[0]), realResults).forEach(command -> System.err.println("failed: " + command));
     Main.main(new String[] {"--version"});
   }
 
-  private static int call(String words, String... more) {
+  /** Returns the commands that were refused or failed, and so left their classes out. */
+  static List<String> rehearse(Path directory, List<Path> realResults) throws ClusterException, IOException {
+    Rehearsal rehearsal = new Rehearsal();
+    String out = directory.toString();
+    String latest = directory.resolve(LatestLink.NAME).toString();
+    rehearsal.call("--help");
+    rehearsal.call("run --help");
+    rehearsal.call(RUN, out);
+    rehearsal.call("report", latest);
+    realResults.forEach(path -> rehearsal.call("report -o summary,md,html", path.toString()));
+    rehearsal.call("compare --full", latest);
+    rehearsal.call("trend", out);
+    try (LoopbackCluster own = LoopbackCluster.start(List.of("m1"));
+        LoopbackMetrics metrics = LoopbackMetrics.start()) {
+      String url = own.endpoints().get(0).uri().toString();
+      String[] where = {"--endpoints", url, "--metrics-urls", metrics.url(), "--out", out};
+      rehearsal.call("cluster status --endpoints", url);
+      rehearsal.call("benchmark range key --target-leader --total=100 --yes", where);
+      rehearsal.call("benchmark put --conns=2 --clients=40 --total=1000 --yes", where);
+    }
+    return rehearsal.failed;
+  }
+
+  private void call(String words, String... more) {
     String[] args =
         Stream.concat(Stream.of(words.split(" ", -1)), Stream.of(more)).toArray(String[]::new);
     StandardStreams nowhere =
         new StandardStreams(OutputStream.nullOutputStream(), OutputStream.nullOutputStream(), args);
-    return new Cli(new Surroundings(Map.of(), Path.of(""), Time.SYSTEM), nowhere).run(args);
+    int code = new Cli(new Surroundings(Map.of(), Path.of(""), Time.SYSTEM), nowhere).run(args);
+    // a busy machine may spoil the figures, which does not matter here
+    if (code != ExitCode.OK && code != ExitCode.INVALID) {
+      failed.add(words);
+    }
   }
 }

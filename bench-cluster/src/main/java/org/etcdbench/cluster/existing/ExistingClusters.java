@@ -122,24 +122,16 @@ public final class ExistingClusters implements ClusterProvider {
   }
 
   /**
-   * The member list, which includes members without an endpoint.
+   * The members behind the endpoints.
    *
-   * @throws ClusterException if no member returns it
+   * @param endpoints with the members' names, by which a scenario may choose its target
+   * @param statuses in the same order, named by host and port
+   * @param listed the member list, which includes members without an endpoint
    */
-  public List<ListedMember> listed() throws ClusterException {
-    try (GrpcControlPlane unnamed = connect(unnamed())) {
-      return unnamed.listed();
-    }
-  }
-
-  /**
-   * Returns each endpoint's status, named by host and port.
-   *
-   * @throws ClusterException if an endpoint does not respond
-   */
-  public List<MemberStatus> statuses() throws ClusterException {
-    try (GrpcControlPlane unnamed = connect(unnamed())) {
-      return requireAnswers(unnamed);
+  public record Members(
+      List<Endpoint> endpoints, List<MemberStatus> statuses, List<ListedMember> listed) {
+    public List<String> names() {
+      return endpoints.stream().map(Endpoint::member).toList();
     }
   }
 
@@ -147,14 +139,9 @@ public final class ExistingClusters implements ClusterProvider {
     return new GrpcControlPlane(endpoints, access, time);
   }
 
-  /** The members' names, by which a scenario may choose its target. */
-  public List<String> names() throws ClusterException {
-    return named().stream().map(Endpoint::member).toList();
-  }
-
   @Override
   public Cluster open(int members, String name) throws ClusterException, InterruptedException {
-    List<Endpoint> endpoints = named();
+    List<Endpoint> endpoints = members().endpoints();
     GrpcControlPlane control = connect(endpoints);
     boolean fit = false;
     try {
@@ -248,7 +235,12 @@ public final class ExistingClusters implements ClusterProvider {
     return settings.urls().stream().map(Endpoint::of).toList();
   }
 
-  private List<Endpoint> named() throws ClusterException {
+  /**
+   * Asks the endpoints which members they are.
+   *
+   * @throws ClusterException if one does not respond, or is not a member of its own
+   */
+  public Members members() throws ClusterException {
     try (GrpcControlPlane unnamed = connect(unnamed())) {
       List<MemberStatus> statuses = requireAnswers(unnamed);
       require(Fitness.onlyLearners(statuses).stream().toList());
@@ -262,18 +254,19 @@ public final class ExistingClusters implements ClusterProvider {
         named.add(new Endpoint(name(statuses.get(i), byId), settings.urls().get(i)));
       }
       // first, because a load balancer can make any two endpoints look like one member
-      refuseLoadBalancer(unnamed, named);
+      List<ListedMember> listed = unnamed.listed();
+      refuseLoadBalancer(unnamed, named, listed);
       requireDistinct(named);
-      return named;
+      return new Members(named, statuses, listed);
     }
   }
 
-  private void refuseLoadBalancer(GrpcControlPlane control, List<Endpoint> endpoints)
+  private void refuseLoadBalancer(GrpcControlPlane control, List<Endpoint> endpoints, List<ListedMember> listed)
       throws ClusterException {
     try {
       require(
           new LoadBalancers(access, control.tokens(), time)
-              .among(endpoints, control.listed()).stream().toList());
+              .among(endpoints, listed).stream().toList());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new ClusterException("interrupted while checking the endpoints", e);

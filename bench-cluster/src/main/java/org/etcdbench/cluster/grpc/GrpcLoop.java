@@ -1,5 +1,8 @@
 package org.etcdbench.cluster.grpc;
 
+import java.net.URI;
+import org.etcdbench.core.access.TlsMaterial;
+
 import io.grpc.ManagedChannel;
 import io.netty.channel.EventLoopGroup;
 import java.util.concurrent.ScheduledExecutorService;
@@ -15,6 +18,13 @@ public final class GrpcLoop implements AutoCloseable {
 
   public GrpcLoop(GrpcChannels channels) {
     this.channels = channels;
+  }
+
+  /** Initializes gRPC and Netty without connecting, so that the first real channel opens sooner. */
+  public static void prepare() {
+    try (GrpcLoop loop = new GrpcLoop(new GrpcChannels(TlsMaterial.DEFAULT, Tokens.NONE))) {
+      loop.open(Endpoint.of(URI.create("http://unused.invalid:2379"))).shutdownNow();
+    }
   }
 
   /** Opens a channel that connects on first use. Shut it down before closing this loop. */

@@ -99,8 +99,8 @@ class ExistingClustersIT {
   void findsSizeAndNamesOfTheMembers() throws Exception {
     ExistingClusters clusters = existing(urls(cluster));
 
-    assertThat(clusters.listed()).hasSize(3);
-    assertThat(clusters.names()).containsExactly("m1", "m2", "m3");
+    assertThat(clusters.members().listed()).hasSize(3);
+    assertThat(clusters.members().names()).containsExactly("m1", "m2", "m3");
     assertThat(clusters.describe()).startsWith("existing members at http://127.0.0.1:");
   }
 
@@ -108,8 +108,8 @@ class ExistingClustersIT {
   void countsMembersWithoutAnEndpoint() throws Exception {
     ExistingClusters clusters = existing(urls(cluster).subList(1, 2));
 
-    assertThat(clusters.listed()).hasSize(3);
-    assertThat(clusters.names()).containsExactly("m2");
+    assertThat(clusters.members().listed()).hasSize(3);
+    assertThat(clusters.members().names()).containsExactly("m2");
   }
 
   @Test

@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the row type
  */
 public final class Listing<R> {
-  private static final ObjectWriter JSON = JsonMapper.builder().build().writer(printer());
-
   private final String rowsName;
   private final List<Field<R>> fields;
   private final List<R> rows;
@@ -92,7 +90,7 @@ public final class Listing<R> {
     switch (format) {
       case TABLE -> writeTable(out);
       case SIMPLE -> writeLines(out);
-      case JSON -> out.append(JSON.writeValueAsString(document())).append('\n');
+      case JSON -> out.append(new JsonMapper().writer(printer()).writeValueAsString(document())).append('\n');
     }
   }
 

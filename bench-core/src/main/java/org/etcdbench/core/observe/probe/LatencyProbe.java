@@ -162,6 +162,17 @@ public final class LatencyProbe implements AutoCloseable {
     return Probe.latency(sentAt(selected), time.nanoTime());
   }
 
+  /**
+   * Whether every member has a selected probe, and all of them have ended within the limit.
+   * Thread-safe.
+   */
+  public boolean answeredWithin(long limitNs, LongPredicate selected) {
+    List<Probe> probes = sentAt(selected);
+    long nowNs = time.nanoTime();
+    return probes.stream().map(Probe::member).distinct().count() == connections.size()
+        && probes.stream().noneMatch(probe -> probe.isPending() || probe.tookNs(nowNs) > limitNs);
+  }
+
   /** Like {@link #latency}, for each member that has one. Thread-safe. */
   public Map<String, MemberLatency> latencyByMember(LongPredicate selected) {
     return Probe.latencyByMember(sentAt(selected), time.nanoTime());

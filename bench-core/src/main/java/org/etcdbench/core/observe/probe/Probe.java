@@ -61,6 +61,10 @@ final class Probe implements Completion {
             .toList());
   }
 
+  boolean isPending() {
+    return doneNs.isEmpty();
+  }
+
   /** Whether the member refused the read, so that its time says nothing about reads. */
   boolean refused() {
     return refused;

@@ -1,5 +1,7 @@
 package org.etcdbench.core.run.loopback;
 
+import org.etcdbench.cluster.existing.RunPrefix;
+
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.DeleteRangeResponse;
@@ -44,6 +46,8 @@ final class LoopbackServer implements AutoCloseable {
 
   /** Kept small, because many responses are in flight in the generator's own memory. */
   private static final int MAX_PAGE_BYTES = 256 << 10;
+
+  private static final ByteString RUN_PREFIXES = ByteString.copyFromUtf8(RunPrefix.OF_ALL);
 
   private final Server server;
   private volatile ByteString value = ByteString.EMPTY;
@@ -109,6 +113,11 @@ final class LoopbackServer implements AutoCloseable {
     @Override
     public void range(RangeRequest request, StreamObserver<RangeResponse> answer) {
       RangeResponse.Builder response = RangeResponse.newBuilder().setHeader(HEADER);
+      // a run refuses a cluster that has keys under its prefix
+      if (request.getCountOnly() && request.getKey().startsWith(RUN_PREFIXES)) {
+        LoopbackLeases.answer(answer, response.build());
+        return;
+      }
       KeyValue found =
           KeyValue.newBuilder()
               .setKey(request.getKey())

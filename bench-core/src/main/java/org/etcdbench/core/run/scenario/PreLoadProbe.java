@@ -37,6 +37,8 @@ public final class PreLoadProbe {
   /** Reads must be slow in every window, so that a brief stall, such as a compaction, can pass. */
   private static final int WINDOWS = 3;
 
+  private static final Duration POLL = Duration.ofMillis(10);
+
   private static final int MIN_SYNCS = 5;
 
   /** Reads that were too slow, and the finding that describes them. */
@@ -80,7 +82,7 @@ public final class PreLoadProbe {
         if (window == 1) {
           scraper.scrape();
         }
-        time.sleepUntil(startNs + WINDOW.toNanos());
+        awaitDecision(probe, startNs, limitNs, time);
         LongPredicate inWindow = sentNs -> sentNs - startNs >= 0;
         if (probe.latency(inWindow).filter(reads -> reads.maxNs() > limitNs).isEmpty()) {
           return Optional.empty();
@@ -96,6 +98,19 @@ public final class PreLoadProbe {
         }
       }
       return Optional.empty();
+    }
+  }
+
+  /**
+   * Waits until the window ends, or until its end can change nothing. A read that is sent later than
+   * one limit before the end has no time to exceed the limit, so only the earlier ones decide.
+   */
+  private static void awaitDecision(LatencyProbe probe, long startNs, long limitNs, Time time)
+      throws InterruptedException {
+    long endNs = startNs + WINDOW.toNanos();
+    time.sleepUntil(endNs - Math.min(limitNs, WINDOW.toNanos()));
+    while (endNs - time.nanoTime() > 0 && !probe.answeredWithin(limitNs, sentNs -> sentNs - startNs >= 0)) {
+      time.sleepUntil(time.nanoTime() + Math.min(POLL.toNanos(), endNs - time.nanoTime()));
     }
   }
 
