@@ -1,6 +1,5 @@
 package org.etcdbench.runner;
 
-import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,7 +49,9 @@ record ExistingMembers(
     List<ListedMember> listed,
     List<String> names,
     List<MemberStatus> statuses,
+    PlanningMetrics metrics,
     Time time) {
+  private static final String QUOTA = "etcd_server_quota_backend_bytes";
   private static final String WAL_SYNC = "etcd_disk_wal_fsync_duration_seconds";
 
   /** Reads the members' status, unless the experiment cannot run on an existing cluster. */
@@ -78,7 +79,10 @@ record ExistingMembers(
           urls,
           to.access(),
           site.safety(),
-          members.listed(), members.names(), members.statuses(),
+          members.listed(),
+          members.names(),
+          members.statuses(),
+          new PlanningMetrics(to.access(), options.time()),
           options.time());
     }
   }
@@ -131,13 +135,20 @@ record ExistingMembers(
     return new Endpoint(names.get(member), urls.get(member));
   }
 
+  /** A member's metrics as they were during planning; empty if they cannot be read. */
+  Optional<LifetimeReader.Lifetime> lifetime(MemberPages pages, int member)
+      throws InterruptedException {
+    return metrics.at(pages.of(endpoint(member)));
+  }
+
   /** The members that report no quota, in their status or their metrics, if none was stated. */
   List<String> withUnknownQuota(MemberPages pages) throws InterruptedException {
-    MemberFacts facts = pages.facts(safety.quotaBytes(), access, time);
     List<String> unknown = new ArrayList<>();
     for (int i = 0; i < urls.size(); i++) {
-      if (statuses.get(i).quota().isEmpty()
-          && facts.of(endpoint(i)).filter(known -> known.quotaBytes().isPresent()).isEmpty()) {
+      // a quota of 0 means that it is disabled
+      if (safety.quotaBytes().isEmpty()
+          && statuses.get(i).quota().isEmpty()
+          && lifetime(pages, i).filter(page -> page.value(QUOTA).orElse(0) > 0).isEmpty()) {
         unknown.add(names.get(i));
       }
     }
@@ -148,14 +159,9 @@ record ExistingMembers(
   Duration typicalSync(MemberPages pages) throws InterruptedException {
     List<Double> seconds = new ArrayList<>();
     for (int i = 0; i < urls.size(); i++) {
-      try {
-        new LifetimeReader(access, time)
-            .read(pages.of(endpoint(i)))
-            .histogram(WAL_SYNC)
-            .ifPresent(syncs -> syncs.mean().ifPresent(seconds::add));
-      } catch (IOException e) {
-        // the run reports missing metrics
-      }
+      lifetime(pages, i)
+          .flatMap(page -> page.histogram(WAL_SYNC))
+          .ifPresent(syncs -> syncs.mean().ifPresent(seconds::add));
     }
     return seconds.isEmpty()
         ? Duration.ZERO

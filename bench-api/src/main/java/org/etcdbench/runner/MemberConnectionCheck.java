@@ -1,25 +1,18 @@
 package org.etcdbench.runner;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.etcdbench.cluster.metrics.LifetimeReader;
 import org.etcdbench.cluster.metrics.MemberFiles;
 import org.etcdbench.cluster.metrics.MemberPages;
-import org.etcdbench.cluster.metrics.MetricsTarget;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.run.benchmark.LoadFootprint;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Refuses a plan with more connections than an existing member's open-file limit allows. */
 record MemberConnectionCheck(ExistingMembers cluster, MemberPages pages) {
-  private static final Logger log = LoggerFactory.getLogger(MemberConnectionCheck.class);
-
   /** The status requests have already shown that a member accepts a few connections. */
   private static final int FEW_CONNECTIONS = 4;
 
@@ -62,13 +55,6 @@ record MemberConnectionCheck(ExistingMembers cluster, MemberPages pages) {
   }
 
   private Optional<MemberFiles> files(int member) throws InterruptedException {
-    MetricsTarget page = pages.of(cluster.endpoint(member));
-    try {
-      return MemberFiles.of(new LifetimeReader(cluster.access(), cluster.time()).read(page));
-    } catch (IOException e) {
-      // the run reports missing metrics
-      log.debug("no metrics at {}", page.url(), e);
-      return Optional.empty();
-    }
+    return cluster.lifetime(pages, member).flatMap(MemberFiles::of);
   }
 }

@@ -60,7 +60,14 @@ class LoadNoticeTest {
     Safety safety = new Safety(false, false, keep, false, Set.of(), 0, OptionalLong.empty());
     ExistingMembers cluster =
         new ExistingMembers(
-            List.of(), Access.OPEN, safety, listed(3), List.of(), members(named), Time.SYSTEM);
+            List.of(),
+            Access.OPEN,
+            safety,
+            listed(3),
+            List.of(),
+            members(named),
+            new PlanningMetrics(Access.OPEN, Time.SYSTEM),
+            Time.SYSTEM);
     return new LoadNotice(cluster, plan, LoadFootprint.of(plan));
   }
 

@@ -49,6 +49,7 @@ class ReachableTargetsTest {
                 .toList(),
             List.of(members),
             Stream.of(members).map(ReachableTargetsTest::status).toList(),
+            new PlanningMetrics(Access.OPEN, Time.SYSTEM),
             Time.SYSTEM));
   }
 

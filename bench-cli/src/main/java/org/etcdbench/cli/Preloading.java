@@ -1,9 +1,9 @@
 package org.etcdbench.cli;
 
-import org.etcdbench.cluster.grpc.GrpcLoop;
-
 import java.util.Set;
 import java.util.stream.Stream;
+import org.etcdbench.cluster.grpc.GrpcLoop;
+import org.etcdbench.core.access.Tls;
 import org.etcdbench.core.access.TlsMaterial;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.result.store.ResultStore;
@@ -28,16 +28,22 @@ final class Preloading {
     } else if (MEASURING_COMMANDS.contains(args[0])) {
       inBackground(Preloading::forMeasuring);
     } else if (args[0].equals("cluster")) {
-      inBackground(GrpcLoop::prepare);
+      inBackground(Preloading::forConnecting);
     }
   }
 
   /** In the order of their first use. */
   private static void forMeasuring() {
-    GrpcLoop.prepare();
+    forConnecting();
     var unusedDetail = Drivers.detail(DriverKind.LEAN);
     var unusedContext = TlsMaterial.DEFAULT.sslContext();
     ResultStore.prepareToSave();
+  }
+
+  private static void forConnecting() {
+    // the first comparison of records generates the code that later ones share
+    var unusedEqual = Tls.DEFAULT.equals(TlsMaterial.DEFAULT.files());
+    GrpcLoop.prepare();
   }
 
   private static void inBackground(Runnable work) {

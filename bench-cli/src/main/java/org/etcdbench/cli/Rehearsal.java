@@ -1,13 +1,10 @@
 package org.etcdbench.cli;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import org.etcdbench.core.result.store.LatestLink;
-import org.etcdbench.core.run.loopback.LoopbackMetrics;
-
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -15,7 +12,9 @@ import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cluster.ClusterException;
+import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.run.loopback.LoopbackCluster;
+import org.etcdbench.core.run.loopback.LoopbackMetrics;
 import org.etcdbench.core.time.Time;
 
 /**
@@ -39,12 +38,14 @@ final class Rehearsal {
     Main.silenceGrpc();
     List<Path> realResults = Stream.of(args).skip(1).map(Path::of).filter(Files::exists).toList();
     // the launcher keeps this in a log; an incomplete archive is still faster than none
-    rehearse(Path.of(args[0]), realResults).forEach(command -> System.err.println("failed: " + command));
+    rehearse(Path.of(args[0]), realResults)
+        .forEach(command -> System.err.println("failed: " + command));
     Main.main(new String[] {"--version"});
   }
 
   /** Returns the commands that were refused or failed, and so left their classes out. */
-  static List<String> rehearse(Path directory, List<Path> realResults) throws ClusterException, IOException {
+  static List<String> rehearse(Path directory, List<Path> realResults)
+      throws ClusterException, IOException {
     Rehearsal rehearsal = new Rehearsal();
     String out = directory.toString();
     String latest = directory.resolve(LatestLink.NAME).toString();

@@ -261,7 +261,8 @@ public final class ExistingClusters implements ClusterProvider {
     }
   }
 
-  private void refuseLoadBalancer(GrpcControlPlane control, List<Endpoint> endpoints, List<ListedMember> listed)
+  private void refuseLoadBalancer(
+      GrpcControlPlane control, List<Endpoint> endpoints, List<ListedMember> listed)
       throws ClusterException {
     try {
       require(

@@ -1,12 +1,11 @@
 package org.etcdbench.cluster.grpc;
 
-import java.net.URI;
-import org.etcdbench.core.access.TlsMaterial;
-
 import io.grpc.ManagedChannel;
 import io.netty.channel.EventLoopGroup;
+import java.net.URI;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.etcdbench.core.access.TlsMaterial;
 
 /**
  * A closeable event loop for gRPC channels. gRPC's shared threads stay in native code for a second

@@ -3,7 +3,6 @@ package org.etcdbench.report.write;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
-import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -90,7 +89,9 @@ public final class Listing<R> {
     switch (format) {
       case TABLE -> writeTable(out);
       case SIMPLE -> writeLines(out);
-      case JSON -> out.append(new JsonMapper().writer(printer()).writeValueAsString(document())).append('\n');
+      case JSON ->
+          out.append(new JsonMapper().writer(printer()).writeValueAsString(document()))
+              .append('\n');
     }
   }
 

@@ -167,10 +167,7 @@ public final class LatencyProbe implements AutoCloseable {
    * Thread-safe.
    */
   public boolean answeredWithin(long limitNs, LongPredicate selected) {
-    List<Probe> probes = sentAt(selected);
-    long nowNs = time.nanoTime();
-    return probes.stream().map(Probe::member).distinct().count() == connections.size()
-        && probes.stream().noneMatch(probe -> probe.isPending() || probe.tookNs(nowNs) > limitNs);
+    return Probe.answeredWithin(sentAt(selected), connections.size(), limitNs, time.nanoTime());
   }
 
   /** Like {@link #latency}, for each member that has one. Thread-safe. */

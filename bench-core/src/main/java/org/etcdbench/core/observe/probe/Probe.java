@@ -61,8 +61,11 @@ final class Probe implements Completion {
             .toList());
   }
 
-  boolean isPending() {
-    return doneNs.isEmpty();
+  /** Whether this many members have a probe, and all probes have ended within the limit. */
+  static boolean answeredWithin(List<Probe> probes, int members, long limitNs, long nowNs) {
+    return probes.stream().map(Probe::member).distinct().count() == members
+        && probes.stream()
+            .allMatch(probe -> probe.doneNs.isPresent() && probe.tookNs(nowNs) <= limitNs);
   }
 
   /** Whether the member refused the read, so that its time says nothing about reads. */

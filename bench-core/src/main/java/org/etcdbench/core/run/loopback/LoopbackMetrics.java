@@ -6,10 +6,9 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
-
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 
 /**
  * A fake page of metrics for the member of {@link LoopbackMembership}, with each kind of sample.
@@ -47,7 +46,11 @@ public final class LoopbackMetrics implements AutoCloseable {
   }
 
   public String url() {
-    return "http://" + InetAddresses.toUriString(server.getInetAddress()) + ":" + server.getLocalPort() + "/metrics";
+    return "http://"
+        + InetAddresses.toUriString(server.getInetAddress())
+        + ":"
+        + server.getLocalPort()
+        + "/metrics";
   }
 
   private void serve() {
@@ -58,7 +61,9 @@ public final class LoopbackMetrics implements AutoCloseable {
             .lines()
             .takeWhile(line -> !line.isEmpty())
             .forEach(header -> {});
-        client.getOutputStream().write(RESPONSE.replace(" N", " " + 10 * page).getBytes(StandardCharsets.UTF_8));
+        client
+            .getOutputStream()
+            .write(RESPONSE.replace(" N", " " + 10 * page).getBytes(StandardCharsets.UTF_8));
       } catch (IOException | UncheckedIOException e) {
         // the server or the client has closed
       }

@@ -1,7 +1,5 @@
 package org.etcdbench.core.run.loopback;
 
-import org.etcdbench.cluster.existing.RunPrefix;
-
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.DeleteRangeResponse;
@@ -25,6 +23,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Collections;
+import org.etcdbench.cluster.existing.RunPrefix;
 import org.etcdbench.core.util.NativeLibraries;
 
 /**

@@ -102,14 +102,15 @@ public final class PreLoadProbe {
   }
 
   /**
-   * Waits until the window ends, or until its end can change nothing. A read that is sent later than
-   * one limit before the end has no time to exceed the limit, so only the earlier ones decide.
+   * Waits until the window ends, or until its end can change nothing. A read that is sent later
+   * than one limit before the end has no time to exceed the limit, so only the earlier ones decide.
    */
   private static void awaitDecision(LatencyProbe probe, long startNs, long limitNs, Time time)
       throws InterruptedException {
     long endNs = startNs + WINDOW.toNanos();
     time.sleepUntil(endNs - Math.min(limitNs, WINDOW.toNanos()));
-    while (endNs - time.nanoTime() > 0 && !probe.answeredWithin(limitNs, sentNs -> sentNs - startNs >= 0)) {
+    while (endNs - time.nanoTime() > 0
+        && !probe.answeredWithin(limitNs, sentNs -> sentNs - startNs >= 0)) {
       time.sleepUntil(time.nanoTime() + Math.min(POLL.toNanos(), endNs - time.nanoTime()));
     }
   }

@@ -54,6 +54,26 @@ class RecentProbesTest {
   }
 
   @Test
+  void aWindowIsDecidedOnlyOnceEveryMemberHasAnsweredWithinTheLimit() {
+    long limitNs = P99.limit().toNanos();
+    Probe first = ask("m1");
+    Probe second = ask("m2");
+    Probe slow = ask("m2");
+    first.succeeded();
+    assertThat(Probe.answeredWithin(List.of(first), 2, limitNs, time.nanoTime())).isFalse();
+    assertThat(Probe.answeredWithin(List.of(first, second), 2, limitNs, time.nanoTime())).isFalse();
+
+    time.advance(P99.limit());
+    second.succeeded();
+    time.advance(Duration.ofMillis(1));
+    slow.succeeded();
+
+    assertThat(Probe.answeredWithin(List.of(first, second), 2, limitNs, time.nanoTime())).isTrue();
+    assertThat(Probe.answeredWithin(List.of(first, second, slow), 2, limitNs, time.nanoTime()))
+        .isFalse();
+  }
+
+  @Test
   void acceptsLatencyAtTheLimit() {
     answer(5, 100);
 
