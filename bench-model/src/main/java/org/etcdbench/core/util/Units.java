@@ -2,6 +2,7 @@ package org.etcdbench.core.util;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.stream.DoubleStream;
@@ -36,7 +37,7 @@ public final class Units {
       return "";
     }
     boolean few = Math.abs(value) < 9.95 && value != Math.rint(value);
-    return String.format(Locale.ROOT, few ? "%.1f" : "%,.0f", value);
+    return few ? fixed(value, 1) : grouped(value, 0);
   }
 
   public static String number(long count) {
@@ -77,7 +78,13 @@ public final class Units {
 
   /** With a fixed number of decimals. */
   public static String fixed(double value, int digits) {
-    return Double.isFinite(value) ? String.format(Locale.ROOT, "%." + digits + "f", value) : "";
+    if (!Double.isFinite(value)) {
+      return "";
+    }
+    // the same text as from String.format, which takes several times as long
+    String size =
+        BigDecimal.valueOf(Math.abs(value)).setScale(digits, RoundingMode.HALF_UP).toPlainString();
+    return Double.compare(value, 0.0) < 0 ? "-" + size : size;
   }
 
   /** With a fixed number of decimals and a percent sign. */
@@ -148,7 +155,13 @@ public final class Units {
 
   /** With digit grouping and a fixed number of decimals: {@code 1,204.5}. */
   public static String grouped(double value, int digits) {
-    return Double.isFinite(value) ? String.format(Locale.ROOT, "%,." + digits + "f", value) : "";
+    StringBuilder text = new StringBuilder(fixed(value, digits));
+    int firstDigit = value < 0 ? 1 : 0;
+    int point = text.length() - (digits == 0 ? 0 : digits + 1);
+    for (int at = point - 3; at > firstDigit; at -= 3) {
+      text.insert(at, ',');
+    }
+    return text.toString();
   }
 
   /** A percentage with enough decimals (up to two) to show that it exceeds a limit. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,5 +66,21 @@ class UnitsTest {
   @CsvSource({"119, 119 s", "120, 2 min", "7199, 119 min", "7200, 2 h", "172800, 2 d"})
   void roundsAges(long seconds, String expected) {
     assertThat(Units.age(Duration.ofSeconds(seconds))).isEqualTo(expected);
+  }
+
+  @Test
+  void roundsAndGroupsAsStringFormatDoes() {
+    double[] values = {
+      0, -0.0, -0.004, 0.05, 0.125, 1.005, 2.5, 999.5, -999.9996, -123456.75, 1e-9, 2e21
+    };
+    for (double value : values) {
+      for (int digits = 0; digits < 4; digits++) {
+        assertThat(Units.fixed(value, digits))
+            .isEqualTo(String.format(Locale.ROOT, "%." + digits + "f", value));
+        assertThat(Units.grouped(value, digits))
+            .isEqualTo(String.format(Locale.ROOT, "%,." + digits + "f", value));
+      }
+    }
+    assertThat(Units.grouped(Double.NaN, 1)).isEmpty();
   }
 }
