@@ -27,6 +27,7 @@ import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.metric.WalCounter;
 import org.etcdbench.report.stats.LogEstimate;
+import org.etcdbench.report.util.Groups;
 import org.etcdbench.report.util.Texts;
 
 /**
@@ -97,11 +98,11 @@ record Explainer(
                 .reversed())
         .forEach(
             one -> worse.computeIfAbsent(one.candidate().row(), row -> new ArrayList<>()).add(one));
+    Map<GatedRow, List<Explainer>> byRow = Groups.by(tests, Explainer::row);
     List<GateExplanation> explanations = new ArrayList<>();
     worse.forEach(
         (row, own) ->
-            tests.stream()
-                .filter(test -> test.row().equals(row))
+            byRow.getOrDefault(row, List.of()).stream()
                 .findFirst()
                 .map(test -> test.explain(own))
                 .filter(one -> failed(own.get(0)) || one.cause() != Cause.OTHER)

@@ -2,9 +2,11 @@ package org.etcdbench.report.gate;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -203,12 +205,12 @@ public final class Gate {
     List<GatedFigure> waiting = new ArrayList<>();
     Checks checks = new Checks(rules, result);
     List<Comparison.Group> groups = comparison.shared().groups();
-    List<ScenarioResult> all = groups.stream().map(group -> of(group, 1).get(0).result()).toList();
+    Set<String> parts = GatedRow.parts(groups);
     for (Comparison.Group group : groups) {
       ScenarioResult base = of(group, 0).get(0).result();
       ScenarioResult other = of(group, 1).get(0).result();
       List<Metric> metrics = checks.metrics(other, List.of(base));
-      GatedRow row = GatedRow.of(group.label(), all, List.of(base), other, metrics, metric -> 1);
+      GatedRow row = GatedRow.of(group.label(), parts, List.of(base), other, metrics, metric -> 1);
       row.judged(metrics, List.of(base), other)
           .forEach(metric -> candidates.add(candidate(checks, row, base, other, metric)));
       if (checks.watchesMedian(other)) {
@@ -226,8 +228,10 @@ public final class Gate {
             new CoarseTests(coarse)
                 .judge(family.judge().stream().filter(GatedFigure::isReported).toList()));
     figures.addAll(waiting);
-    List<GatedRow> rows = errors.stream().map(GatedErrors::row).toList();
-    figures.sort(Comparator.comparingInt(figure -> rows.indexOf(figure.candidate().row())));
+    Map<GatedRow, Integer> places = new HashMap<>();
+    errors.forEach(one -> places.putIfAbsent(one.row(), places.size()));
+    figures.sort(
+        Comparator.comparingInt(figure -> places.getOrDefault(figure.candidate().row(), 0)));
     return new GateReport(
         baseline.id(),
         result.id(),

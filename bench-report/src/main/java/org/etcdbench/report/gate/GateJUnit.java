@@ -8,9 +8,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import org.etcdbench.report.export.JUnitFormat;
 import org.etcdbench.report.export.TargetCases;
 import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.util.Groups;
 import org.etcdbench.report.write.JUnitXml;
 
 /**
@@ -43,6 +46,8 @@ public final class GateJUnit {
                     String.join("\n", GateSentences.actions(report)))
                 : new JUnitXml.Outcome.Passed()));
     GateCells table = new GateCells(report);
+    Map<GatedRow, List<GateExplanation>> explanations =
+        Groups.by(report.explanations(), GateExplanation::row);
     for (GatedFigure figure : report.figures()) {
       List<String> cells = table.row(figure);
       String name =
@@ -51,12 +56,18 @@ public final class GateJUnit {
               + figure.candidate().difference().metric().name();
       cases.add(
           testCase(
-              className, name, cells, GateCells.throttled(figure), outcome(report, figure, cells)));
+              className,
+              name,
+              cells,
+              GateCells.throttled(figure),
+              outcome(explanations, figure, cells)));
     }
+    Set<String> unchecked = Set.copyOf(report.unchecked());
+    Function<GatedRow, List<Metric>> skipped = report.skipped();
     for (GatedErrors errors : report.errors()) {
       String name = errors.row().lasting() + " errors";
       cases.add(testCase(className, name, GateCells.errorRow(errors), false, outcome(errors)));
-      cases.addAll(notChecked(className, report, errors.row()));
+      cases.addAll(notChecked(className, errors.row(), unchecked, skipped.apply(errors.row())));
     }
     for (String test : report.notGated()) {
       cases.add(skipped(className, test, "not checked: missing from the baseline"));
@@ -70,12 +81,13 @@ public final class GateJUnit {
   }
 
   /** A skipped case for each metric that was not checked, and for the test if none was. */
-  private static List<JUnitXml.Case> notChecked(String className, GateReport report, GatedRow row) {
+  private static List<JUnitXml.Case> notChecked(
+      String className, GatedRow row, Set<String> unchecked, List<Metric> skipped) {
     List<JUnitXml.Case> cases = new ArrayList<>();
-    if (report.unchecked().contains(row.label())) {
+    if (unchecked.contains(row.label())) {
       cases.add(skipped(className, row.lasting(), "not checked: " + GateSentences.NO_METRIC));
     }
-    for (Metric metric : report.skipped(row)) {
+    for (Metric metric : skipped) {
       String name = row.lasting() + " " + metric.name();
       cases.add(skipped(className, name, "not checked: " + GateSentences.whySkipped(metric)));
     }
@@ -141,11 +153,10 @@ public final class GateJUnit {
   }
 
   private static JUnitXml.Outcome outcome(
-      GateReport report, GatedFigure figure, List<String> cells) {
+      Map<GatedRow, List<GateExplanation>> explanations, GatedFigure figure, List<String> cells) {
     Optional<String> explanation =
-        report.explanations().stream()
-            .filter(
-                one -> one.row().equals(figure.candidate().row()) && ExplanationText.informs(one))
+        explanations.getOrDefault(figure.candidate().row(), List.of()).stream()
+            .filter(ExplanationText::informs)
             .map(one -> "; " + ExplanationText.of(one))
             .findFirst();
     Optional<String> addition =

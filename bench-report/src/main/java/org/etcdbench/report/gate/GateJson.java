@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.Function;
 import org.etcdbench.report.export.AnswerJson;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.stats.EffectSize;
@@ -39,11 +40,12 @@ public final class GateJson {
     object.put("advice", report.advice().orElse(null));
     ArrayNode figures = object.putArray("figures");
     report.figures().forEach(figure -> put(figures.addObject(), figure));
+    Function<GatedRow, List<Metric>> skipped = report.skipped();
     array(
         object,
         "errors",
         report.errors(),
-        (node, errors) -> put(node, errors, report.skipped(errors.row())));
+        (node, errors) -> put(node, errors, skipped.apply(errors.row())));
     report.notGated().forEach(object.putArray("not_gated")::add);
     report.baselines().forEach(object.putArray("baselines")::add);
     object.put("draws", report.samplesAreResults() ? "results" : "runs");

@@ -1,13 +1,16 @@
 package org.etcdbench.report.gate;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.stats.RatioEstimate.Design;
+import org.etcdbench.report.util.Groups;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,15 +89,21 @@ public record GateReport(
     return Stream.concat(compared, notGated.stream()).toList();
   }
 
-  /** The row's skipped metrics, except those that failed by their lower bound. */
-  public List<Metric> skipped(GatedRow row) {
-    List<Metric> judged =
-        figures.stream()
-            .map(GatedFigure::candidate)
-            .filter(candidate -> candidate.row().equals(row))
-            .map(candidate -> candidate.difference().metric())
-            .toList();
-    return row.skipped().stream().filter(metric -> !judged.contains(metric)).toList();
+  /** The figures of each row that has any. */
+  Map<GatedRow, List<GatedFigure>> figuresByRow() {
+    return Groups.by(figures, figure -> figure.candidate().row());
+  }
+
+  /** Finds a row's skipped metrics, except those that failed by their lower bound. */
+  public Function<GatedRow, List<Metric>> skipped() {
+    Map<GatedRow, List<GatedFigure>> byRow = figuresByRow();
+    return row -> {
+      List<Metric> judged =
+          byRow.getOrDefault(row, List.of()).stream()
+              .map(figure -> figure.candidate().difference().metric())
+              .toList();
+      return row.skipped().stream().filter(metric -> !judged.contains(metric)).toList();
+    };
   }
 
   /** The number of rows whose error rate has this verdict. */

@@ -1,10 +1,12 @@
 package org.etcdbench.report.gate;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.core.util.Words;
@@ -99,7 +101,12 @@ final class GateSentences {
 
   /** Qualifies a pass. The notes below the table name these metrics. */
   private static String skipped(GateReport report) {
-    int skipped = report.errors().stream().mapToInt(of -> report.skipped(of.row()).size()).sum();
+    int skipped =
+        report.errors().stream()
+            .map(GatedErrors::row)
+            .map(report.skipped())
+            .mapToInt(List::size)
+            .sum();
     return skipped == 0 ? "" : "; " + Units.count(skipped, "other metric") + " not checked";
   }
 
@@ -276,8 +283,9 @@ final class GateSentences {
       notes.add(
           "Not checked (missing from the baseline): " + String.join(", ", report.notGated()) + ".");
     }
+    Set<String> notGated = Set.copyOf(report.notGated());
     List<String> blind =
-        report.unchecked().stream().filter(test -> !report.notGated().contains(test)).toList();
+        report.unchecked().stream().filter(test -> !notGated.contains(test)).toList();
     if (!blind.isEmpty()) {
       notes.add(
           "Not checked ("
@@ -289,9 +297,14 @@ final class GateSentences {
                   ? ""
                   : " Add a latency to --metrics."));
     }
+    List<Metric> skipped =
+        report.errors().stream()
+            .map(GatedErrors::row)
+            .map(report.skipped())
+            .flatMap(List::stream)
+            .toList();
     for (Metric metric : Metrics.all()) {
-      long tests =
-          report.errors().stream().filter(of -> report.skipped(of.row()).contains(metric)).count();
+      long tests = Collections.frequency(skipped, metric);
       if (tests > 0 && metric.cost().isPresent()) {
         notes.add(
             "Not checked ("

@@ -3,6 +3,7 @@ package org.etcdbench.report.gate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -292,10 +293,10 @@ public final class GateView {
       GateReport report, Function<GatedRow, String> names, Predicate<Check> shown) {
     GateCells cells = new GateCells(report);
     List<Test> tests = new ArrayList<>();
+    Map<GatedRow, List<GatedFigure>> byRow = report.figuresByRow();
     for (GatedErrors errors : report.errors()) {
       Stream<Check> metrics =
-          report.figures().stream()
-              .filter(figure -> figure.candidate().row().equals(errors.row()))
+          byRow.getOrDefault(errors.row(), List.of()).stream()
               .map(
                   figure ->
                       new Check(figure.verdict(), cells.row(figure), !cells.isQuotient(figure)));

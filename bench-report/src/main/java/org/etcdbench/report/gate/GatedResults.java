@@ -1,9 +1,13 @@
 package org.etcdbench.report.gate;
 
+import com.google.common.base.Suppliers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.PairSide;
@@ -14,14 +18,24 @@ import org.etcdbench.report.compare.SideNames;
 import org.etcdbench.report.doc.Block;
 import org.etcdbench.report.metric.SideBySide;
 import org.etcdbench.report.trend.ReferenceBuild;
+import org.etcdbench.report.util.Groups;
 import org.etcdbench.report.util.Texts;
 
-/**
- * The results behind a decision, which give its builds and tests names for people.
- *
- * @param baseline the newest result of the baseline
- */
-public record GatedResults(BenchResult baseline, BenchResult result) {
+/** The results behind a decision, which give its builds and tests names for people. */
+public final class GatedResults {
+  private final BenchResult baseline;
+  private final BenchResult result;
+  private final Supplier<RowWords> words;
+  private final Supplier<Map<String, List<ScenarioResult>>> rowsByLabel;
+
+  /** Takes the newest result of the baseline, and the judged result. */
+  public GatedResults(BenchResult baseline, BenchResult result) {
+    this.baseline = baseline;
+    this.result = result;
+    this.words = Suppliers.memoize(() -> RowWords.of(result.scenarios(), Set.of()));
+    this.rowsByLabel =
+        Suppliers.memoize(() -> Groups.by(result.scenarios(), RowLabels.ofAllKeys()::of));
+  }
 
   /** The judged build, and its reference if the two were measured together. */
   List<Block.Fact> builds(GateReport report) {
@@ -72,13 +86,10 @@ public record GatedResults(BenchResult baseline, BenchResult result) {
     List<ScenarioResult> rows = result.scenarios();
     return SideBySide.of(result.environment()).isPresent()
         ? SideBySideView.name(row(gated), rows)
-        : RowWords.capitalized(RowWords.of(rows, Set.of()).of(row(gated)));
+        : RowWords.capitalized(words.get().of(row(gated)));
   }
 
   ScenarioResult row(GatedRow gated) {
-    return result.scenarios().stream()
-        .filter(one -> RowLabels.ofAllKeys().of(one).equals(gated.lasting()))
-        .findFirst()
-        .orElseThrow();
+    return Objects.requireNonNull(rowsByLabel.get().get(gated.lasting())).get(0);
   }
 }

@@ -3,11 +3,15 @@ package org.etcdbench.report.gate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowLabels;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
@@ -43,12 +47,12 @@ public record GatedRow(
   /**
    * Creates a row that is compared with these baselines.
    *
-   * @param all the rows that the gate checks
+   * @param parts see {@link #parts}
    * @param minBaselines how many baselines must have a metric for it to be checked
    */
   static GatedRow of(
       String label,
-      List<ScenarioResult> all,
+      Set<String> parts,
       List<ScenarioResult> baselines,
       ScenarioResult now,
       List<Metric> metrics,
@@ -70,12 +74,7 @@ public record GatedRow(
         withheld.add(metric);
       }
     }
-    String id = now.scenario().id();
-    boolean part =
-        now.scenario().partOfAnother()
-            && all.stream()
-                .flatMap(whole -> whole.scenario().parts().stream())
-                .anyMatch(one -> one.id().equals(id));
+    boolean part = now.scenario().partOfAnother() && parts.contains(now.scenario().id());
     return new GatedRow(
         label,
         RowLabels.ofAllKeys().of(now),
@@ -84,6 +83,14 @@ public record GatedRow(
         withheld,
         hasFixedRate(now),
         part);
+  }
+
+  /** The IDs of the parts of the result's tests that the gate checks. */
+  static Set<String> parts(List<Comparison.Group> checked) {
+    return checked.stream()
+        .flatMap(group -> Gate.of(group, 1).get(0).result().scenario().parts().stream())
+        .map(Scenario::id)
+        .collect(Collectors.toSet());
   }
 
   static boolean hasFixedRate(ScenarioResult row) {

@@ -21,10 +21,14 @@ import org.etcdbench.report.stats.Prediction;
 record Observation(
     String result, Instant startedAt, double value, List<Double> scores, double level) {
 
-  /** Empty unless every run of the result's row has the metric, comparably with {@code now}. */
-  static Optional<Observation> of(BenchResult result, ScenarioResult now, Metric metric) {
-    return row(result, now)
-        .filter(row -> WalCounter.comparable(metric, row, now))
+  /**
+   * Empty unless every run of the result's row has the metric, comparably with {@code now}.
+   *
+   * @param same the result's row of that test
+   */
+  static Optional<Observation> of(
+      BenchResult result, Optional<ScenarioResult> same, ScenarioResult now, Metric metric) {
+    return same.filter(row -> WalCounter.comparable(metric, row, now))
         .flatMap(
             row -> {
               List<Double> scores = metric.supportedOverRuns(row);
@@ -38,10 +42,5 @@ record Observation(
                           scores,
                           Prediction.level(scores)));
             });
-  }
-
-  /** The result's row of the same test. */
-  static Optional<ScenarioResult> row(BenchResult result, ScenarioResult test) {
-    return result.scenarios().stream().filter(row -> row.keys().equals(test.keys())).findFirst();
   }
 }

@@ -2,6 +2,7 @@ package org.etcdbench.report.gate;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.etcdbench.report.stats.Prediction;
 import org.etcdbench.report.stats.Predictions;
@@ -32,7 +33,7 @@ final class Replay {
                   predictions.add(prediction);
                 });
       }
-      List<MetricHistory> changed = changed(judged, predictions);
+      Set<MetricHistory> changed = Set.copyOf(changed(judged, predictions));
       present.forEach(history -> history.advance(changed.contains(history)));
     }
   }

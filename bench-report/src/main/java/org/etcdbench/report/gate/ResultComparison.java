@@ -2,6 +2,7 @@ package org.etcdbench.report.gate;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import org.etcdbench.report.stats.Predictions;
 import org.etcdbench.report.stats.RatioEstimate;
 import org.etcdbench.report.stats.RunScores;
 import org.etcdbench.report.stats.StartSpread;
+import org.etcdbench.report.util.Groups;
 
 /** Judges a valid result by the level and variation of each metric in earlier results. */
 final class ResultComparison {
@@ -33,6 +35,9 @@ final class ResultComparison {
 
   /** The usable results and the baseline's others, oldest first. */
   private final List<BenchResult> earlier;
+
+  private final IdentityHashMap<BenchResult, Map<List<Optional<String>>, ScenarioResult>>
+      rowsByKeys = new IdentityHashMap<>();
 
   /**
    * Prepares the comparison.
@@ -103,8 +108,8 @@ final class ResultComparison {
    */
   GateReport judge(Comparison comparison) {
     List<Comparison.Group> groups = comparison.shared().groups();
-    List<ScenarioResult> all = groups.stream().map(one -> Gate.of(one, 1).get(0).result()).toList();
-    List<Test> tests = groups.stream().map(group -> test(group, all)).toList();
+    Set<String> parts = GatedRow.parts(groups);
+    List<Test> tests = groups.stream().map(group -> test(group, parts)).toList();
     List<Metric> metrics =
         tests.stream().flatMap(one -> one.metrics().stream()).distinct().toList();
     LatestChanges changes = new LatestChanges(baseline.history(), result, metrics);
@@ -116,23 +121,41 @@ final class ResultComparison {
     return report(comparison, tests, figures);
   }
 
-  private Test test(Comparison.Group group, List<ScenarioResult> all) {
+  private Test test(Comparison.Group group, Set<String> parts) {
     ScenarioResult newest = Gate.of(group, 0).get(0).result();
     ScenarioResult now = Gate.of(group, 1).get(0).result();
     List<ScenarioResult> bases = rows(usable, now, newest);
     List<Metric> metrics = checks.metrics(now, bases);
     GatedRow row =
         GatedRow.of(
-            group.label(), all, bases, now, metrics, metric -> minBaselines(metric, bases.size()));
+            group.label(),
+            parts,
+            bases,
+            now,
+            metrics,
+            metric -> minBaselines(metric, bases.size()));
     return new Test(row, row.judged(metrics, bases, now), now, newest);
   }
 
   /** The test's rows in these results, or else the given one. */
-  private static List<ScenarioResult> rows(
+  private List<ScenarioResult> rows(
       List<BenchResult> results, ScenarioResult test, ScenarioResult fallback) {
-    List<ScenarioResult> rows =
-        results.stream().flatMap(one -> Observation.row(one, test).stream()).toList();
+    List<ScenarioResult> rows = results.stream().flatMap(one -> row(one, test).stream()).toList();
     return rows.isEmpty() ? List.of(fallback) : rows;
+  }
+
+  /** The result's row of the same test. */
+  private Optional<ScenarioResult> row(BenchResult of, ScenarioResult test) {
+    return Optional.ofNullable(
+        rowsByKeys
+            .computeIfAbsent(
+                of,
+                any ->
+                    of.scenarios().stream()
+                        .collect(
+                            Collectors.toMap(
+                                ScenarioResult::keys, row -> row, (first, later) -> first)))
+            .get(test.keys()));
   }
 
   /** A metric that too few results have is skipped, so that the others can still decide. */
@@ -166,9 +189,11 @@ final class ResultComparison {
     return baseline.history().isEmpty();
   }
 
-  private static List<Observation> observations(
+  private List<Observation> observations(
       List<BenchResult> results, ScenarioResult now, Metric metric) {
-    return results.stream().flatMap(one -> Observation.of(one, now, metric).stream()).toList();
+    return results.stream()
+        .flatMap(one -> Observation.of(one, row(one, now), now, metric).stream())
+        .toList();
   }
 
   private GateReport report(Comparison comparison, List<Test> tests, List<Figure> figures) {
@@ -184,6 +209,7 @@ final class ResultComparison {
         used.add(predictions.get(i).spread());
       }
     }
+    Map<GatedRow, List<Figure>> byRow = Groups.by(figures, figure -> figure.test().row());
     Set<String> outliers = outliers(figures.stream());
     List<String> baselines = baselines(figures, outliers);
     return new GateReport(
@@ -198,7 +224,11 @@ final class ResultComparison {
         hint(used).or(() -> LargeChanges.unconfirmed(judged)).orElse(null),
         Gate.labels(comparison.alone()),
         baselines,
-        Explainer.explain(tests.stream().map(test -> explainer(test, figures)).toList(), judged),
+        Explainer.explain(
+            tests.stream()
+                .map(test -> explainer(test, byRow.getOrDefault(test.row(), List.of())))
+                .toList(),
+            judged),
         ids(usable.stream().filter(one -> outliers.contains(one.id()))));
   }
 
@@ -226,8 +256,7 @@ final class ResultComparison {
 
   /** An outlier would hide what changed, as it would hide the regression. */
   private Explainer explainer(Test test, List<Figure> figures) {
-    Set<String> outliers =
-        outliers(figures.stream().filter(figure -> figure.test().row().equals(test.row())));
+    Set<String> outliers = outliers(figures.stream());
     List<BenchResult> others = usable.stream().filter(one -> !outliers.contains(one.id())).toList();
     return new Explainer(test.row(), rows(others, test.now(), test.newest()), test.now(), false);
   }

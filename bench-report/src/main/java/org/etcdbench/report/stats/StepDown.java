@@ -1,11 +1,12 @@
 package org.etcdbench.report.stats;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
 
 /**
  * Holm's step-down adjustment (1979) across groups of metrics that share their runs, with {@link
@@ -38,15 +39,20 @@ public final class StepDown {
 
   /** Returns the adjusted p-values. Each metric must belong to exactly one group. */
   static double[] adjusted(List<Group> groups, int figures) {
-    List<Remaining> left = new ArrayList<>(groups.stream().map(Remaining::new).toList());
+    Queue<Remaining> left =
+        new PriorityQueue<>(
+            Comparator.comparingDouble(Remaining::jointP)
+                .thenComparingInt(group -> group.position));
+    groups.forEach(group -> left.add(new Remaining(group, left.size())));
     double[] adjusted = new double[figures];
     double largest = 0;
     while (!left.isEmpty()) {
-      Remaining next = Collections.min(left, Comparator.comparingDouble(Remaining::jointP));
-      largest = Math.max(largest, Math.min(1, left.size() * next.jointP()));
+      int remaining = left.size();
+      Remaining next = left.remove();
+      largest = Math.max(largest, Math.min(1, remaining * next.jointP()));
       adjusted[next.take()] = largest;
-      if (next.isEmpty()) {
-        left.remove(next);
+      if (!next.isEmpty()) {
+        left.add(next);
       }
     }
     return adjusted;
@@ -69,9 +75,11 @@ public final class StepDown {
   private static final class Remaining {
     private final List<Integer> places;
     private final List<JointPermutations.Step> steps;
+    private final int position;
     private int taken;
 
-    Remaining(Group group) {
+    Remaining(Group group, int position) {
+      this.position = position;
       this.places = group.places();
       this.steps = group.steps();
     }
