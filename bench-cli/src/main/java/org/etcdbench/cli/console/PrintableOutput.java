@@ -60,9 +60,9 @@ final class PrintableOutput extends OutputStream {
   }
 
   private void pass() throws IOException {
-    String text = lines.toString(StandardCharsets.UTF_8);
+    String text = shown.apply(lines.toString(StandardCharsets.UTF_8));
     lines.reset();
-    String printable = replaced.matcher(shown.apply(text)).replaceAll("?");
+    String printable = Printable.hasCandidate(text) ? replaced.matcher(text).replaceAll("?") : text;
     out.write(printable.getBytes(StandardCharsets.UTF_8));
   }
 

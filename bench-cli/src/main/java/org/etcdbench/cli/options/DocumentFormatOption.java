@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.report.doc.Document;
+import org.etcdbench.report.doc.PageLimits;
 import org.etcdbench.report.write.MarkdownWriter;
 import picocli.CommandLine.Option;
 
@@ -38,13 +39,18 @@ public final class DocumentFormatOption {
     return !json && format == Format.TEXT;
   }
 
+  /** The most rows that the JSON may have. All would make up most of a long page. */
+  public int maxRows() {
+    return !json && format == Format.HTML ? PageLimits.MAX_LINES : Integer.MAX_VALUE;
+  }
+
   /** The output in any other format. The HTML page embeds the JSON. */
   public SideFiles.Content content(Supplier<Document> page, SideFiles.Content data) {
     if (json || format == Format.JSON) {
       return data;
     }
     return format == Format.HTML
-        ? CommandOutput.page(page.get(), data)
+        ? CommandOutput.page(PageLimits.applyTo(page.get()), data)
         : out -> MarkdownWriter.write(page.get(), out);
   }
 }

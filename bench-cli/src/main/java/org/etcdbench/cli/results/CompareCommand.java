@@ -191,7 +191,7 @@ public final class CompareCommand implements Callable<Integer> {
           spec,
           format.content(
               () -> ComparisonView.page(named, results, checks, warnings),
-              out -> ComparisonJson.write(comparison, results, checks, out)));
+              out -> ComparisonJson.write(comparison, results, checks, format.maxRows(), out)));
       return ExitCode.OK;
     }
     if (detail.full()) {
@@ -237,7 +237,7 @@ public final class CompareCommand implements Callable<Integer> {
           spec,
           format.content(
               () -> ComparisonView.page(changes, warnings),
-              out -> ComparisonJson.write(changes, results, out)));
+              out -> ComparisonJson.write(changes, results, format.maxRows(), out)));
       return ExitCode.OK;
     }
     PrintWriter out = spec.commandLine().getOut();
@@ -296,9 +296,10 @@ public final class CompareCommand implements Callable<Integer> {
     output.print(answer.afterAnswer(SetupDifferenceView.of(results)));
     printChecks(checks);
     OmissionView omissions = new OmissionView(comparison, results);
-    if (changes.isEmpty() && !omissions.paragraphs().isEmpty()) {
+    Document omitted = omissions.summary();
+    if (changes.isEmpty() && !omitted.summary().isEmpty()) {
       out.println();
-      output.print(omissions.summary());
+      output.print(omitted);
     }
     out.println();
     out.println(DETAILS);

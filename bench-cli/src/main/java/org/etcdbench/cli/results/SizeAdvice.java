@@ -14,12 +14,14 @@ import java.util.stream.Stream;
 import org.etcdbench.cli.options.ResultFolder;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.LatestLink;
+import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.util.ShellWords;
 import org.etcdbench.report.summary.ChangePair;
 import org.etcdbench.report.summary.HeadlineChange;
 import org.etcdbench.report.summary.SizeChanges;
 import org.etcdbench.report.summary.SizeRow;
 import org.etcdbench.report.summary.TestChanges;
+import org.etcdbench.report.util.Groups;
 
 /**
  * Suggests the next run that shows what caused an imported loss: first equal members, and then slow
@@ -68,6 +70,9 @@ public final class SizeAdvice {
    * @param directory where the imported result is
    */
   public static List<String> afterImport(BenchResult imported, Path directory, String program) {
+    if (!Groups.differ(imported.scenarios(), row -> row.key(ScenarioKey.MEMBERS))) {
+      return List.of();
+    }
     Stream<SizeRow> rows =
         TestChanges.of(imported).stream().map(change -> new SizeRow(change, List.of()));
     return step(rows, SizeAdvice::withEqualMembers).stream()

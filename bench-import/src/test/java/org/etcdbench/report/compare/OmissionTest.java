@@ -81,7 +81,7 @@ class OmissionTest {
           .isEqualTo(changes.subject().result().scenarios().size());
       if (!changes.rows().isEmpty()) {
         StringBuilder json = new StringBuilder();
-        ComparisonJson.write(changes, results, json);
+        ComparisonJson.write(changes, results, Integer.MAX_VALUE, json);
         assertThat(new ObjectMapper().readTree(json.toString()).get("not_compared"))
             .hasSameSizeAs(changes.gaps());
         assertThat(ComparisonView.page(changes, List.of()).sections().get()).isNotEmpty();
@@ -134,7 +134,7 @@ class OmissionTest {
     assertThat(listed).hasSameSizeAs(omissions);
 
     StringBuilder json = new StringBuilder();
-    ComparisonJson.write(comparison, results, List.of(), json);
+    ComparisonJson.write(comparison, results, List.of(), Integer.MAX_VALUE, json);
     assertThat(
             new ObjectMapper()
                 .readTree(json.toString())

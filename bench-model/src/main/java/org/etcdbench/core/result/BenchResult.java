@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.etcdbench.core.scenario.Slo;
@@ -289,17 +290,14 @@ public record BenchResult(
         && scenarios.stream().allMatch(row -> row.importedRow().isPresent());
   }
 
-  /** Returns a row's etcd version, or an empty string. Imported rows may have their own. */
-  public String etcdVersion(ScenarioResult row) {
-    String own = row.importedRow().map(ImportedRow::etcdVersion).orElse("");
-    if (!own.isEmpty() || environment.etcdVersion().isEmpty()) {
-      return own;
-    }
-    boolean others =
+  /** Returns each row's etcd version, or an empty string. Imported rows may have their own. */
+  public Function<ScenarioResult, String> etcdVersions() {
+    boolean rowsHaveOwn =
         scenarios.stream()
-            .flatMap(r -> r.importedRow().stream())
-            .anyMatch(r -> r.etcdVersion() != null);
-    return others ? "" : environment.etcdVersion();
+            .flatMap(row -> row.importedRow().stream())
+            .anyMatch(row -> row.etcdVersion() != null);
+    String shared = rowsHaveOwn ? "" : environment.etcdVersion();
+    return row -> row.importedRow().map(ImportedRow::etcdVersion).orElse(shared);
   }
 
   /** Returns whether the benchmark finished and every scenario is valid. */

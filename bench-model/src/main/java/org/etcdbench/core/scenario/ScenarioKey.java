@@ -76,16 +76,18 @@ public enum ScenarioKey {
     if (!PER_CALL_KEYS.contains(this)) {
       return ownValue(scenario);
     }
+    if (scenario.operation() != Operation.MIX) {
+      return ownValue(scenario.sent());
+    }
     List<Scenario> parts = scenario.kinds();
     Optional<String> first = ownValue(parts.get(0));
     return parts.stream().allMatch(part -> ownValue(part).equals(first)) ? first : Optional.empty();
   }
 
   private boolean appliesTo(Scenario scenario) {
-    boolean generated = scenario.generatesKeys();
     return switch (this) {
-      case KEY_SIZE, KEY_SPACE -> generated && scenario.operation().hasKeys();
-      case VALUE_SIZE -> generated && scenario.operation().hasValues();
+      case KEY_SIZE, KEY_SPACE -> scenario.generatesKeys() && scenario.operation().hasKeys();
+      case VALUE_SIZE -> scenario.generatesKeys() && scenario.operation().hasValues();
       default -> true;
     };
   }
@@ -103,7 +105,10 @@ public enum ScenarioKey {
       case VALUE_SIZE -> Optional.of(scenario.data().valueSizes());
       case KEY_SPACE -> Optional.of(Long.toString(scenario.data().keySpace()));
       case CONNS -> Optional.of(Integer.toString(scenario.load().conns()));
-      case CLIENTS -> scenario.clients().stream().mapToObj(Integer::toString).findFirst();
+      case CLIENTS ->
+          scenario.clients().isPresent()
+              ? Optional.of(Integer.toString(scenario.clients().getAsInt()))
+              : Optional.empty();
       case RATE -> open(scenario).map(load -> load.rate().label().replace("/s", ""));
       case ARRIVAL -> open(scenario).map(load -> load.arrival().label());
       case DRIVER -> Optional.of(scenario.driver().label());

@@ -29,6 +29,11 @@ public sealed interface Chart
   /** A text alternative that describes the data. */
   String description();
 
+  /** The number of points, cells or rows; 0 if it does not grow with the number of tests. */
+  default int markCount() {
+    return 0;
+  }
+
   /**
    * Renders the chart as an {@code svg} element.
    *

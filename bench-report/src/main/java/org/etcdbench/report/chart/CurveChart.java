@@ -82,6 +82,11 @@ public record CurveChart(
   }
 
   @Override
+  public int markCount() {
+    return (int) values().count();
+  }
+
+  @Override
   public String description() {
     return isEmpty()
         ? "No data."

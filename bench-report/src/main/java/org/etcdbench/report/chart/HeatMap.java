@@ -131,6 +131,11 @@ public record HeatMap(
   }
 
   @Override
+  public int markCount() {
+    return rows.size() * columns.size();
+  }
+
+  @Override
   public String description() {
     return rows.isEmpty()
         ? "No data."

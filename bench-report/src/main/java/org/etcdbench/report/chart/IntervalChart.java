@@ -69,6 +69,11 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
   }
 
   @Override
+  public int markCount() {
+    return rows.size();
+  }
+
+  @Override
   public String description() {
     return rows.isEmpty()
         ? "There is nothing to compare."

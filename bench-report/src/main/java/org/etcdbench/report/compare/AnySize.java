@@ -10,6 +10,8 @@ public final class AnySize {
   private AnySize() {}
 
   public static Optional<String> key(ScenarioResult row, ScenarioKey key) {
-    return row.key(key).flatMap(known -> PerMemberServers.atAnySize(key, row.scenario()));
+    return PerMemberServers.determine(key, row.scenario())
+        ? row.key(key).map(known -> PerMemberServers.VALUE)
+        : row.key(key);
   }
 }

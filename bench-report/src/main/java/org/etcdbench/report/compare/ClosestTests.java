@@ -11,6 +11,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.util.Groups;
 import org.etcdbench.report.util.ImportedVariant;
 
 /**
@@ -20,7 +21,7 @@ import org.etcdbench.report.util.ImportedVariant;
 public final class ClosestTests {
   private static final Set<ScenarioKey> KEYS = EnumSet.allOf(ScenarioKey.class);
 
-  private final List<Map.Entry<Scenario, KnownKeys>> candidates;
+  private final KeyIndex<Map.Entry<Scenario, KnownKeys>> candidates;
 
   /**
    * The closest tests.
@@ -35,7 +36,7 @@ public final class ClosestTests {
   }
 
   private ClosestTests(List<Map.Entry<Scenario, KnownKeys>> candidates) {
-    this.candidates = candidates;
+    this.candidates = new KeyIndex<>(candidates, Map.Entry::getValue);
   }
 
   public static ClosestTests in(BenchResult result) {
@@ -59,7 +60,7 @@ public final class ClosestTests {
   public Found to(ScenarioResult row) {
     KnownKeys own = known(row);
     TreeMap<Integer, List<Map.Entry<Scenario, KnownKeys>>> byDistance = new TreeMap<>();
-    for (Map.Entry<Scenario, KnownKeys> candidate : candidates) {
+    for (Map.Entry<Scenario, KnownKeys> candidate : candidates.matching(own, KEYS)) {
       own.distanceTo(candidate.getValue(), KEYS)
           .ifPresent(
               distance ->
@@ -70,9 +71,7 @@ public final class ClosestTests {
     return new Found(
         closest.stream().map(Map.Entry::getKey).toList(),
         KEYS.stream()
-            .filter(
-                key ->
-                    closest.stream().map(one -> one.getValue().value(key)).distinct().count() > 1)
+            .filter(key -> Groups.differ(closest, one -> one.getValue().value(key)))
             .toList());
   }
 }

@@ -13,6 +13,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.util.Groups;
 
 /**
  * Groups of scenarios that differ in one key.
@@ -106,6 +107,7 @@ public record Comparison(ComparedKey key, List<String> values, List<Group> group
     }
     return PREFERRED_KEYS.stream()
         .filter(key -> result.scenarios().stream().allMatch(row -> row.key(key).isPresent()))
+        .filter(key -> Groups.differ(result.scenarios(), row -> row.key(key)))
         .filter(key -> by(key, result).groups().stream().anyMatch(group -> group.rows().size() > 1))
         .findFirst()
         .orElse(ScenarioKey.MEMBERS);

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.Function;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.Comparison.Group;
 import org.etcdbench.report.compare.Comparison.Row;
+import org.etcdbench.report.util.Groups;
 
 /**
  * Finds the groups of other results that may describe the same test as a group, given that some
@@ -24,23 +24,11 @@ final class Counterparts {
 
   private final IdentityHashMap<Row, KnownKeys> known = new IdentityHashMap<>();
 
-  /**
-   * The keys that must be equal in any match, which spare comparing each group with every other.
-   */
-  private final List<ScenarioKey> exactKeys;
-
   Counterparts(Comparison comparison) {
     List<Row> rows = ComparedRows.of(comparison).toList();
     compared = ComparedKeys.of(comparison.key(), rows.stream().map(Row::result).toList());
     keys = compared.others();
     rows.forEach(row -> known.put(row, KnownKeys.of(row.result())));
-    exactKeys =
-        keys.stream()
-            .filter(
-                key ->
-                    known.values().stream()
-                        .noneMatch(row -> row.unknown().contains(key) || row.mayDiffer(key)))
-            .toList();
   }
 
   /** The keys that must agree, without the compared ones. */
@@ -52,17 +40,25 @@ final class Counterparts {
     return compared;
   }
 
-  /** Groups with different values of this cannot match. */
-  List<Optional<String>> bucket(Group group) {
-    Row first = group.rows().get(0);
-    return Stream.concat(
-            exactKeys.stream().map(known(first)::value),
-            compared.otherParameters(first.result()).stream().map(Optional::of))
-        .toList();
+  /**
+   * Returns a search for the candidates that match a group most closely; several if nothing decides
+   * between them.
+   */
+  Function<Group, List<Group>> closestAmong(List<Group> candidates) {
+    KeyIndex<Group> index = new KeyIndex<>(candidates, group -> known(group.rows().get(0)));
+    // many groups can have the same counterpart, whose rivals are then asked for again
+    IdentityHashMap<Group, List<Group>> found = new IdentityHashMap<>();
+    return group ->
+        found.computeIfAbsent(
+            group, any -> closest(group, index.matching(known(group.rows().get(0)), keys)));
   }
 
-  /** The candidates that match the group most closely; several if nothing decides between them. */
-  List<Group> closest(Group group, List<Group> candidates) {
+  /** Groups with different values of this cannot match. */
+  List<String> parameters(Group group) {
+    return compared.otherParameters(group.rows().get(0).result());
+  }
+
+  private List<Group> closest(Group group, List<Group> candidates) {
     List<Group> closest = new ArrayList<>();
     int least = Integer.MAX_VALUE;
     for (Group candidate : candidates) {
@@ -99,13 +95,7 @@ final class Counterparts {
   /** The keys whose values tell the groups apart. */
   List<ScenarioKey> varying(List<Group> groups) {
     return keys.stream()
-        .filter(
-            key ->
-                groups.stream()
-                        .map(group -> known(group.rows().get(0)).value(key))
-                        .distinct()
-                        .count()
-                    > 1)
+        .filter(key -> Groups.differ(groups, group -> known(group.rows().get(0)).value(key)))
         .toList();
   }
 

@@ -96,7 +96,9 @@ public final class Differences {
    * not affect the verdicts on throughput and latency.
    */
   public static Differences ofCosts(Comparison comparison) {
-    return among(comparison, Metrics.COSTS);
+    boolean imported =
+        ComparedRows.of(comparison).allMatch(row -> row.result().importedRow().isPresent());
+    return among(comparison, imported ? List.of() : Metrics.COSTS);
   }
 
   private static Differences among(Comparison comparison, List<Metric> metrics) {

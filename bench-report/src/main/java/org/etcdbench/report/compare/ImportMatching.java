@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
@@ -19,9 +20,11 @@ import org.etcdbench.report.util.Results;
 public final class ImportMatching {
   private final Comparison exact;
   private final Counterparts counterparts;
+  private final ValueOrder order;
 
   private ImportMatching(Comparison exact) {
     this.exact = exact;
+    this.order = new ValueOrder(exact.values());
     this.counterparts = new Counterparts(exact);
   }
 
@@ -38,7 +41,7 @@ public final class ImportMatching {
 
   private Comparison joined() {
     List<Group> groups = new ArrayList<>();
-    for (List<Group> bucket : Groups.by(exact.groups(), counterparts::bucket).values()) {
+    for (List<Group> bucket : Groups.by(exact.groups(), counterparts::parameters).values()) {
       List<Group> joined = new ArrayList<>();
       Groups.by(bucket, ImportMatching::firstSource).values().forEach(next -> add(next, joined));
       groups.addAll(joined);
@@ -61,12 +64,16 @@ public final class ImportMatching {
 
   /** Adds the groups that begin in one result to those of the earlier results. */
   private void add(List<Group> next, List<Group> joined) {
-    List<Group> earlier = List.copyOf(joined);
+    if (joined.isEmpty()) {
+      joined.addAll(next);
+      return;
+    }
+    Function<Group, List<Group>> inEarlier = counterparts.closestAmong(joined);
+    Function<Group, List<Group>> inNext = counterparts.closestAmong(next);
     IdentityHashMap<Group, Group> additions = new IdentityHashMap<>();
     for (Group group : next) {
-      List<Group> closest = counterparts.closest(group, earlier);
-      List<Group> back =
-          closest.size() == 1 ? counterparts.closest(closest.get(0), next) : List.of();
+      List<Group> closest = inEarlier.apply(group);
+      List<Group> back = closest.size() == 1 ? inNext.apply(closest.get(0)) : List.of();
       if (back.size() == 1 && back.get(0).equals(group)) {
         additions.put(closest.get(0), group);
       } else {
@@ -80,9 +87,7 @@ public final class ImportMatching {
   private Group join(Group one, Group other) {
     return new Group(
         one.label(),
-        Stream.concat(one.rows().stream(), other.rows().stream())
-            .sorted(Comparator.comparingInt(row -> exact.values().indexOf(row.value())))
-            .toList());
+        order.sort(Stream.concat(one.rows().stream(), other.rows().stream()).toList(), Row::value));
   }
 
   private List<Group> labeled(List<Group> groups) {

@@ -1,6 +1,7 @@
 package org.etcdbench.report.compare;
 
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
@@ -23,8 +24,8 @@ import org.etcdbench.report.util.StatedKeys;
  */
 record KnownKeys(Map<ScenarioKey, String> values, Set<ScenarioKey> unknown, boolean imported) {
   KnownKeys {
-    values = Map.copyOf(values);
-    unknown = Set.copyOf(unknown);
+    values = Maps.immutableEnumMap(values);
+    unknown = Sets.immutableEnumSet(unknown);
   }
 
   /** How the values of a key in two rows relate. */
@@ -104,17 +105,26 @@ record KnownKeys(Map<ScenarioKey, String> values, Set<ScenarioKey> unknown, bool
     if (value(key).equals(other.value(key))) {
       return Relation.EQUAL;
     }
-    if (unknown.contains(key) || other.unknown.contains(key)) {
-      return Relation.UNKNOWN;
+    if (mustEqual(key, other)) {
+      return Relation.DIFFERENT;
     }
-    return imported != other.imported && mayDiffer(key) ? Relation.TOLERATED : Relation.DIFFERENT;
+    return unknown.contains(key) || other.unknown.contains(key)
+        ? Relation.UNKNOWN
+        : Relation.TOLERATED;
+  }
+
+  /** Whether unequal values of the key would make the rows different tests. */
+  boolean mustEqual(ScenarioKey key, KnownKeys other) {
+    return !unknown.contains(key)
+        && !other.unknown.contains(key)
+        && !(imported != other.imported && mayDiffer(key));
   }
 
   /**
    * etcd's {@code benchmark} writes a single key by default, and profiles write many. Either way,
    * each put adds one revision.
    */
-  boolean mayDiffer(ScenarioKey key) {
+  private boolean mayDiffer(ScenarioKey key) {
     return key == ScenarioKey.KEY_SPACE
         && Operation.PUT.label().equals(values.get(ScenarioKey.OPERATION));
   }

@@ -1,12 +1,17 @@
 package org.etcdbench.report.compare;
 
+import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import org.etcdbench.core.result.EnvironmentKey;
 import org.etcdbench.core.result.Fingerprint.Mismatch;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.util.Groups;
 
 /**
  * The two most similar rows of different results.
@@ -23,7 +28,7 @@ record NearestRows(
     mismatches = List.copyOf(mismatches);
   }
 
-  private record Named(String label, Comparison.Row row, KnownKeys known) {
+  private record Named(int position, String label, Comparison.Row row, KnownKeys known) {
     String value(ScenarioKey key) {
       return row.result()
           .key(key)
@@ -45,19 +50,35 @@ record NearestRows(
     for (Comparison.Group group : comparison.groups()) {
       group
           .rows()
-          .forEach(row -> rows.add(new Named(group.label(), row, KnownKeys.of(row.result()))));
+          .forEach(
+              row ->
+                  rows.add(new Named(rows.size(), group.label(), row, KnownKeys.of(row.result()))));
     }
     ComparedKeys keys =
         ComparedKeys.of(
             comparison.key(), rows.stream().map(named -> named.row().result()).toList());
-    return rows.stream()
-        .flatMap(
-            one ->
-                rows.stream()
-                    .filter(other -> other.row().source() > one.row().source())
-                    .map(other -> new Pair(one, other)))
-        .min(Comparator.comparingInt(pair -> pair.differing(keys).size()))
-        .map(pair -> of(pair, keys));
+    Set<ScenarioKey> varying =
+        Sets.immutableEnumSet(
+            Sets.filter(keys.others(), key -> Groups.differ(rows, row -> row.known().value(key))));
+    NavigableMap<Integer, KeyIndex<Named>> bySource = new TreeMap<>();
+    Groups.by(rows, named -> named.row().source())
+        .forEach((source, own) -> bySource.put(source, new KeyIndex<>(own, Named::known)));
+    for (int equal = varying.size(); equal >= 0; equal--) {
+      List<Set<ScenarioKey>> choices = List.copyOf(Sets.combinations(varying, equal));
+      for (Named one : rows) {
+        Optional<Named> other =
+            bySource.tailMap(one.row().source(), false).values().stream()
+                .flatMap(
+                    later ->
+                        choices.stream()
+                            .flatMap(some -> later.matching(one.known(), some).stream()))
+                .min(Comparator.comparingInt(Named::position));
+        if (other.isPresent()) {
+          return Optional.of(of(new Pair(one, other.get()), keys));
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   /** Unknown keys are listed only if nothing else keeps the rows apart. */

@@ -3,10 +3,13 @@ package org.etcdbench.report.compare;
 import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
@@ -41,13 +44,12 @@ public record Omission(int source, ScenarioResult row, Reason reason, List<Scena
   /** The rows that are not compared, in order. Tests that a row pattern excluded are not listed. */
   public static List<Omission> of(Comparison comparison, List<BenchResult> results) {
     List<Omission> omissions = new ArrayList<>(withoutValue(comparison, results));
-    Counterparts counterparts = new Counterparts(comparison);
     boolean imports = results.size() > 1 && results.stream().anyMatch(BenchResult::imported);
-    Map<List<Optional<String>>, List<Group>> buckets =
-        imports ? Groups.by(comparison.groups(), counterparts::bucket) : Map.of();
-    for (Group group : comparison.alone()) {
-      List<Group> bucket = buckets.getOrDefault(counterparts.bucket(group), List.of());
-      List<ScenarioKey> keys = undecided(group, bucket, counterparts);
+    List<Group> alone = comparison.alone();
+    Function<Group, List<ScenarioKey>> undecided =
+        imports && !alone.isEmpty() ? undecided(comparison) : group -> List.of();
+    for (Group group : alone) {
+      List<ScenarioKey> keys = undecided.apply(group);
       Row row = group.rows().get(0);
       omissions.add(
           new Omission(
@@ -84,11 +86,19 @@ public record Omission(int source, ScenarioResult row, Reason reason, List<Scena
     return omissions;
   }
 
-  /** The keys in which the group's possible counterparts differ, or its rivals for them. */
-  private static List<ScenarioKey> undecided(
-      Group group, List<Group> bucket, Counterparts counterparts) {
-    List<Group> closest = counterparts.closest(group, bucket);
-    return counterparts.varying(
-        closest.size() == 1 ? counterparts.closest(closest.get(0), bucket) : closest);
+  /** Finds the keys in which a group's possible counterparts differ, or its rivals for them. */
+  private static Function<Group, List<ScenarioKey>> undecided(Comparison comparison) {
+    Counterparts counterparts = new Counterparts(comparison);
+    Map<List<String>, Function<Group, List<Group>>> searches = new HashMap<>();
+    Groups.by(comparison.groups(), counterparts::parameters)
+        .forEach((parameters, alike) -> searches.put(parameters, counterparts.closestAmong(alike)));
+    IdentityHashMap<List<Group>, List<ScenarioKey>> varying = new IdentityHashMap<>();
+    return group -> {
+      Function<Group, List<Group>> search =
+          Objects.requireNonNull(searches.get(counterparts.parameters(group)));
+      List<Group> closest = search.apply(group);
+      return varying.computeIfAbsent(
+          closest.size() == 1 ? search.apply(closest.get(0)) : closest, counterparts::varying);
+    };
   }
 }

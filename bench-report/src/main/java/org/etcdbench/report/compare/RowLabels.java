@@ -14,6 +14,7 @@ import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.PerMemberServers;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.util.Groups;
 
 /**
  * Builds short, unique scenario labels, such as {@code range linearizable all 100/100}. Operation,
@@ -73,9 +74,7 @@ public final class RowLabels {
     Set<ScenarioKey> named = EnumSet.noneOf(ScenarioKey.class);
     named.addAll(ALWAYS);
     named.addAll(LOAD);
-    IF_VARYING.stream()
-        .filter(key -> rows.stream().map(row -> row.key(key)).distinct().count() > 1)
-        .forEach(named::add);
+    IF_VARYING.stream().filter(key -> Groups.differ(rows, row -> row.key(key))).forEach(named::add);
     named.removeAll(leftOut);
     return new RowLabels(named, anySize);
   }
@@ -116,7 +115,12 @@ public final class RowLabels {
           key ->
               key == ScenarioKey.CONNS && PerMemberServers.determine(key, scenario)
                   ? Optional.empty()
-                  : key(key).flatMap(known -> PerMemberServers.atAnySize(key, scenario)));
+                  : key(key)
+                      .map(
+                          known ->
+                              PerMemberServers.determine(key, scenario)
+                                  ? PerMemberServers.VALUE
+                                  : known));
     }
   }
 

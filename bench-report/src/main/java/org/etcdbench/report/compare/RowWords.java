@@ -29,6 +29,7 @@ import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.scenario.Watcher;
 import org.etcdbench.core.scenario.Watching;
 import org.etcdbench.core.util.Units;
+import org.etcdbench.report.util.Groups;
 import org.etcdbench.report.util.StatedKeys;
 
 /**
@@ -120,6 +121,9 @@ public final class RowWords {
    * value tells only the rows of one operation apart.
    */
   private static boolean varies(ScenarioKey key, List<ScenarioResult> rows) {
+    if (!Groups.differ(rows, row -> AnySize.key(row, key))) {
+      return false;
+    }
     List<ScenarioResult> known =
         rows.stream()
             .filter(row -> row.importedRow().filter(one -> one.unknown().contains(key)).isEmpty())

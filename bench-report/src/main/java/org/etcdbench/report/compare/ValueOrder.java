@@ -2,7 +2,9 @@ package org.etcdbench.report.compare;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -10,19 +12,24 @@ import java.util.regex.Pattern;
 import org.etcdbench.core.scenario.Quantities;
 import org.etcdbench.core.scenario.ScenarioKey;
 
-/**
- * The order in which values of a key are shown.
- *
- * @param values each once, the base first
- */
-record ValueOrder(List<String> values) {
+/** The order in which values of a key are shown. */
+final class ValueOrder {
   /** One number, or two as in a load or in a range of rates. */
   private static final Pattern NUMBERS =
       Pattern.compile(
           "(?:(?<first>\\d{1,18}(?:\\.\\d+)?)(?:/|\\.\\.))?(?<last>\\d{1,18}(?:\\.\\d+)?)");
 
-  ValueOrder {
-    values = List.copyOf(values);
+  private final List<String> values;
+  private final Map<String, Integer> positions = new HashMap<>();
+
+  /** Takes each value once, the base first. */
+  ValueOrder(List<String> values) {
+    this.values = List.copyOf(values);
+    values.forEach(value -> positions.put(value, positions.size()));
+  }
+
+  List<String> values() {
+    return values;
   }
 
   /** Sorts numeric values of a scenario key ascending; other values keep their order. */
@@ -58,7 +65,7 @@ record ValueOrder(List<String> values) {
   /** Sorts rows by the position of their values in this order. */
   <T> List<T> sort(List<T> rows, Function<T, String> value) {
     return rows.stream()
-        .sorted(Comparator.comparingInt(row -> values.indexOf(value.apply(row))))
+        .sorted(Comparator.comparingInt(row -> positions.getOrDefault(value.apply(row), -1)))
         .toList();
   }
 

@@ -80,6 +80,10 @@ public sealed interface Block
       return new Answer(tone, word, sentence, rest, figures, evidence, remarks, reason, command);
     }
 
+    Answer withEvidence(List<Block> other) {
+      return new Answer(tone, word, text, conditions, figures, other, remarks, reason, command);
+    }
+
     public Answer withoutCommand() {
       return new Answer(tone, word, text, conditions, figures, evidence, remarks, reason, "");
     }

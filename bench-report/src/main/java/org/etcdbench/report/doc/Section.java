@@ -15,6 +15,10 @@ public record Section(String id, String title, String intro, boolean open, List<
     this(id, title, intro, false, blocks);
   }
 
+  Section withBlocks(List<Block> other) {
+    return new Section(id, title, intro, open, other);
+  }
+
   public Section opened() {
     return new Section(id, title, intro, true, blocks);
   }

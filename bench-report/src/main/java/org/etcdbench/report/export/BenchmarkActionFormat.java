@@ -3,6 +3,7 @@ package org.etcdbench.report.export;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
@@ -39,13 +40,14 @@ public final class BenchmarkActionFormat {
   public static void write(BenchResult result, Metric.Better better, Appendable out)
       throws IOException {
     RowLabels labels = RowLabels.ofAllKeys();
+    Function<ScenarioResult, String> versions = result.etcdVersions();
     List<BenchmarkActionFile.Entry> entries = new ArrayList<>();
     for (ScenarioResult row : ChartedTests.of(result)) {
       String label = labels.of(row);
       Measured measured = Measured.of(row);
       for (Metric metric : METRICS) {
         if (metric.better() == better && Double.isFinite(metric.ifSupported(measured))) {
-          entries.add(entry(label, metric, measured, row, result));
+          entries.add(entry(label, metric, measured, row, versions.apply(row)));
         }
       }
     }
@@ -53,7 +55,7 @@ public final class BenchmarkActionFormat {
   }
 
   private static BenchmarkActionFile.Entry entry(
-      String label, Metric metric, Measured measured, ScenarioResult row, BenchResult result) {
+      String label, Metric metric, Measured measured, ScenarioResult row, String etcdVersion) {
     // percentiles that are pooled over runs have no confidence interval
     double halfWidth =
         metric.aggregation() != Metric.Aggregation.QUANTILE
@@ -67,7 +69,7 @@ public final class BenchmarkActionFormat {
         "runs: "
             + row.runCount()
             + ", etcd: "
-            + result.etcdVersion(row)
+            + etcdVersion
             + (row.throttled() ? ", latency throttled by a CPU quota" : ""));
   }
 

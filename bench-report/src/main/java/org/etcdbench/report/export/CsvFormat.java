@@ -109,10 +109,10 @@ public final class CsvFormat {
         .distinct()
         .forEach(name -> columns.add(parameter(name)));
     lines.add(columns.stream().map(Column::name).toList());
+    Function<ScenarioResult, String> versions = result.etcdVersions();
     for (ScenarioResult row : result.scenarios()) {
       Line line =
-          new Line(
-              row, RowFigures.of(row), result.etcdVersion(row), ResumedStops.count(result, row));
+          new Line(row, RowFigures.of(row), versions.apply(row), ResumedStops.count(result, row));
       lines.add(columns.stream().map(column -> column.cell().apply(line)).toList());
     }
     writeLines(lines, out);

@@ -4,12 +4,17 @@ import static org.etcdbench.report.export.JsonFields.finite;
 import static org.etcdbench.report.export.JsonFields.lower;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Lists;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Finding;
@@ -25,6 +30,7 @@ import org.etcdbench.report.quorum.MemberClients;
 import org.etcdbench.report.stats.EffectSize;
 import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.RatioEstimate;
+import org.etcdbench.report.util.Subsets;
 import org.etcdbench.report.view.detail.FindingNotes;
 import org.etcdbench.report.view.detail.Pair;
 import org.etcdbench.report.view.detail.Row;
@@ -50,11 +56,15 @@ public final class JsonFormat {
    * stored, whereas the figures of other clients and members match the summary.
    */
   public static void write(
-      ObjectNode object, Comparison comparison, List<BenchResult> results, Appendable out)
+      ObjectNode object,
+      Comparison comparison,
+      List<BenchResult> results,
+      int maxRows,
+      Appendable out)
       throws IOException {
     object.put("compared_by", comparison.key().label());
     object.put("base", comparison.base().orElse(null));
-    addRows(object.putArray("rows"), comparison);
+    putRows(object, rows(comparison), maxRows);
     Comparison completed = CompletedRuns.of(comparison, results);
     ProbeReads.of(completed).stream()
         .flatMap(List::stream)
@@ -65,30 +75,43 @@ public final class JsonFormat {
     JsonText.write(object, out);
   }
 
-  /** Adds the rows of a comparison, each with its ratio to the baseline. */
-  public static void addRows(ArrayNode rows, Comparison comparison) {
-    RowLabels names = RowLabels.ofAllKeys();
-    for (RowGroup group : RowGroup.of(comparison)) {
-      for (int i = 0; i < group.rows().size(); i++) {
-        Row row = group.rows().get(i);
-        ObjectNode node = rows.addObject();
-        node.put("name", names.of(row.result()));
-        node.put("id", row.result().scenario().id());
-        node.put("group", group.label());
-        node.put("value", row.value());
-        putKeys(node, row.result());
-        putFigures(node, row.result());
-        node.put(RowFigures.THROTTLED, row.result().throttled());
-        putVerdict(node, row.result());
-        putCause(node, row.result());
-        // the first row is the baseline, so it has no ratio
-        if (i == 0) {
-          node.putNull("ratio");
-        } else {
-          putRatio(node, group.pairs().get(i - 1));
-        }
-      }
+  /** Adds the first rows, and {@code rows_omitted} if there are more. */
+  public static void putRows(ObjectNode object, List<Supplier<ObjectNode>> rows, int maxRows) {
+    // each is built as it is written, because all together may not fit the heap
+    object.putPOJO("rows", Lists.transform(Subsets.first(rows, maxRows), Supplier::get));
+    if (rows.size() > maxRows) {
+      object.put("rows_omitted", rows.size() - maxRows);
     }
+  }
+
+  /** The rows of a comparison, each with its ratio to the baseline. */
+  public static List<Supplier<ObjectNode>> rows(Comparison comparison) {
+    List<Supplier<ObjectNode>> rows = new ArrayList<>();
+    for (RowGroup group : RowGroup.of(comparison)) {
+      IntStream.range(0, group.rows().size()).forEach(i -> rows.add(() -> row(group, i)));
+    }
+    return rows;
+  }
+
+  private static ObjectNode row(RowGroup group, int index) {
+    Row row = group.rows().get(index);
+    ObjectNode node = JsonNodeFactory.instance.objectNode();
+    node.put("name", RowLabels.ofAllKeys().of(row.result()));
+    node.put("id", row.result().scenario().id());
+    node.put("group", group.label());
+    node.put("value", row.value());
+    putKeys(node, row.result());
+    putFigures(node, row.result());
+    node.put(RowFigures.THROTTLED, row.result().throttled());
+    putVerdict(node, row.result());
+    putCause(node, row.result());
+    // the first row is the baseline, so it has no ratio
+    if (index == 0) {
+      node.putNull("ratio");
+    } else {
+      putRatio(node, group.pairs().get(index - 1));
+    }
+    return node;
   }
 
   private static void putClients(ObjectNode object, Comparison comparison, MemberClients test) {

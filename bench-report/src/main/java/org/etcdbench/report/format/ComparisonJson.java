@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Fingerprint.Mismatch;
 import org.etcdbench.core.result.ScenarioResult;
@@ -39,6 +41,7 @@ public final class ComparisonJson {
       Comparison comparison,
       List<BenchResult> results,
       List<PredictionCheck> checks,
+      int maxRows,
       Appendable out)
       throws IOException {
     ObjectNode object = begin(results);
@@ -58,11 +61,12 @@ public final class ComparisonJson {
     for (Omission omission : Omission.of(comparison, results)) {
       addOmission(omissions, results.get(omission.source()), omission.row(), omission.reason());
     }
-    JsonFormat.write(object, comparison, results, out);
+    JsonFormat.write(object, comparison, results, maxRows, out);
   }
 
   /** Writes results whose figures must not be compared. A row's ratio stays within its result. */
-  public static void write(SizeChanges changes, List<BenchResult> results, Appendable out)
+  public static void write(
+      SizeChanges changes, List<BenchResult> results, int maxRows, Appendable out)
       throws IOException {
     ObjectNode object = begin(results);
     AnswerJson.putHeadline(
@@ -77,12 +81,12 @@ public final class ComparisonJson {
             gap -> addOmission(omissions, changes.subject().result(), gap.row(), gap.reason()));
     object.put("compared_by", ScenarioKey.MEMBERS.label());
     object.put("base", changes.subject().bySize().base().orElseThrow());
-    ArrayNode rows = object.putArray("rows");
+    List<Supplier<ObjectNode>> rows = new ArrayList<>();
     for (SizeChanges.Side side : changes.sides()) {
-      ArrayNode own = object.arrayNode();
-      JsonFormat.addRows(own, side.bySize());
-      own.forEach(row -> rows.add(((ObjectNode) row).put("result", side.result().id())));
+      JsonFormat.rows(side.bySize())
+          .forEach(row -> rows.add(() -> row.get().put("result", side.result().id())));
     }
+    JsonFormat.putRows(object, rows, maxRows);
     JsonText.write(object, out);
   }
 
@@ -166,6 +170,6 @@ public final class ComparisonJson {
     object.put("etcd_version", result.environment().etcdVersion());
     AnswerJson.put(object, result, Summary.of(result, comparison, result.profile().objectives()));
     StorageJson.put(object, result);
-    JsonFormat.write(object, comparison, List.of(result), out);
+    JsonFormat.write(object, comparison, List.of(result), Integer.MAX_VALUE, out);
   }
 }

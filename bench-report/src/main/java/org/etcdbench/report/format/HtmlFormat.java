@@ -7,6 +7,7 @@ import java.util.Set;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.report.doc.Document;
+import org.etcdbench.report.doc.PageLimits;
 import org.etcdbench.report.scaleout.ForecastView;
 import org.etcdbench.report.scaleout.SavedForecast;
 import org.etcdbench.report.view.detail.PageSeries;
@@ -67,6 +68,7 @@ record HtmlFormat(String title, Optional<SavedForecast> forecast)
     Document measured = Views.page(result, context, RunNotes.of(result), series, beside);
     Document page = forecast.map(first -> ForecastView.leading(first, measured)).orElse(measured);
     String tool = "etcd-bench " + result.environment().toolVersion();
-    HtmlWriter.write(page.titled(title), PageData.of(result, context), tool, out);
+    HtmlWriter.write(
+        PageLimits.applyTo(page.titled(title)), PageData.of(result, context), tool, out);
   }
 }

@@ -12,7 +12,6 @@ import org.etcdbench.report.disturb.StorageAnswer;
 import org.etcdbench.report.disturb.StorageView;
 import org.etcdbench.report.doc.Document;
 import org.etcdbench.report.doc.Section;
-import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.view.SummaryView;
 import org.etcdbench.report.view.SweepCurves;
 import org.etcdbench.report.view.detail.PageSeries;
@@ -27,7 +26,7 @@ public final class Views {
   /** The report for a terminal or Markdown. */
   public static Document of(BenchResult result) {
     return specialized(result)
-        .orElseGet(() -> SummaryView.of(Summary.of(result), result))
+        .orElseGet(() -> SummaryView.of(ReportContext.of(result).summary(), result))
         .plus(() -> RunView.forText(result));
   }
 

@@ -1,5 +1,6 @@
 package org.etcdbench.report.jmh;
 
+import com.google.common.collect.Iterables;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -17,6 +18,7 @@ import org.etcdbench.core.util.Units;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.stats.Sample;
 import org.etcdbench.report.util.StatedKeys;
 
 /**
@@ -58,10 +60,6 @@ record JmhBenchmark(
   private static final int UNKNOWN_THREADS = 0;
 
   /** Converts the scenarios that measured a throughput. JMH also omits failed benchmarks. */
-  static List<JmhBenchmark> of(BenchResult result) {
-    return of(result.scenarios(), JmhJvm.of(result.environment()));
-  }
-
   static List<JmhBenchmark> of(List<ScenarioResult> rows, JmhJvm jvm) {
     return rows.stream().filter(JmhBenchmark::hasThroughput).map(row -> of(row, jvm)).toList();
   }
@@ -70,11 +68,9 @@ record JmhBenchmark(
     Scenario scenario = row.scenario();
     List<List<Measured>> measured = measured(row);
     SortedMap<String, JmhScore> secondary = new TreeMap<>();
+    List<List<Measured>> runs = Measured.runs(row).stream().map(List::of).toList();
     for (Metric metric : Metrics.all()) {
-      List<List<Measured>> samples =
-          metric.aggregation().perRun()
-              ? Measured.runs(row).stream().map(List::of).toList()
-              : measured;
+      List<List<Measured>> samples = metric.aggregation().perRun() ? runs : measured;
       if (!metric.equals(Metrics.QPS) && hasValues(metric, samples)) {
         if (metric.withheldBy(row.verdict())) {
           secondary.put(metric.name() + ".withheld", flag(measured));
@@ -99,10 +95,15 @@ record JmhBenchmark(
             ? JmhIterations.ONE
             : JmhIterations.measured(scenario, slices.isEmpty() ? 1 : slices.get(0).size()),
         params(row),
-        slices.isEmpty()
-            ? score(Metrics.QPS, measured)
-            : new JmhScore(unit(Metrics.QPS.unit()), slices),
+        primary(row),
         secondary);
+  }
+
+  private static JmhScore primary(ScenarioResult row) {
+    List<List<Double>> slices = slices(row);
+    return slices.isEmpty()
+        ? score(Metrics.QPS, measured(row))
+        : new JmhScore(unit(Metrics.QPS.unit()), slices);
   }
 
   static String name(ScenarioResult row) {
@@ -147,18 +148,27 @@ record JmhBenchmark(
 
   /** False if the metric was not recorded or no request succeeded. */
   private static boolean hasValues(Metric metric, List<List<Measured>> measured) {
-    return measured.stream().flatMap(List::stream).anyMatch(m -> !Double.isNaN(metric.of(m)));
+    return Iterables.any(Iterables.concat(measured), one -> !Double.isNaN(metric.of(one)));
   }
 
-  /** The row of the text table. */
-  JmhTable.Row tableRow() {
+  /** The rows of the text table, which has no secondary metrics. */
+  static List<JmhTable.Row> tableRows(BenchResult result) {
+    return result.scenarios().stream()
+        .filter(JmhBenchmark::hasThroughput)
+        .map(JmhBenchmark::tableRow)
+        .toList();
+  }
+
+  private static JmhTable.Row tableRow(ScenarioResult row) {
+    JmhScore primary = primary(row);
+    Sample pooled = primary.pooled();
     return new JmhTable.Row(
-        name,
-        params,
+        name(row),
+        params(row),
         MODE,
-        primary.pooled().size(),
-        primary.pooled().mean(),
-        primary.pooled().jmhError(),
+        pooled.size(),
+        pooled.mean(),
+        pooled.jmhError(),
         primary.unit());
   }
 

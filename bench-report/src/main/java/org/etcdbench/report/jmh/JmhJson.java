@@ -7,10 +7,12 @@ import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.SequenceWriter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.io.CharStreams;
 import java.io.IOException;
 import java.util.List;
 import org.etcdbench.core.result.BenchResult;
@@ -38,6 +40,7 @@ public final class JmhJson {
       JsonMapper.builder()
           // JDKs before 19 print some doubles with extra digits; this writer never does
           .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
+          .disable(StreamWriteFeature.AUTO_CLOSE_TARGET, StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
           .build()
           .writer(prettyPrinter());
 
@@ -49,9 +52,13 @@ public final class JmhJson {
   }
 
   static void write(List<JmhBenchmark> benchmarks, Appendable out) throws IOException {
-    ArrayNode array = NODES.arrayNode();
-    benchmarks.forEach(benchmark -> array.add(object(benchmark)));
-    out.append(WRITER.writeValueAsString(array)).append('\n');
+    // the trees of all benchmarks together would take several times the memory of their text
+    try (SequenceWriter array = WRITER.writeValuesAsArray(CharStreams.asWriter(out))) {
+      for (JmhBenchmark benchmark : benchmarks) {
+        array.write(object(benchmark));
+      }
+    }
+    out.append('\n');
   }
 
   /** Indents by four spaces and prints one value per line. */

@@ -2,6 +2,7 @@ package org.etcdbench.report.jmh;
 
 import com.google.common.base.Joiner;
 import com.google.common.base.Strings;
+import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +86,7 @@ public final class JmhTable {
 
   /** Writes the table and a blank line, or nothing if no scenario measured a throughput. */
   public static void write(BenchResult result, Appendable out) throws IOException {
-    List<Row> rows = JmhBenchmark.of(result).stream().map(JmhBenchmark::tableRow).toList();
+    List<Row> rows = JmhBenchmark.tableRows(result);
     if (!rows.isEmpty()) {
       writeNarrow(rows, out);
       out.append('\n');
@@ -94,8 +95,7 @@ public final class JmhTable {
 
   /** Writes the rows for throughput, followed by the {@code sample} rows for latency. */
   public static void writeWithLatency(BenchResult result, Appendable out) throws IOException {
-    List<Row> rows = new ArrayList<>();
-    JmhBenchmark.of(result).forEach(benchmark -> rows.add(benchmark.tableRow()));
+    List<Row> rows = new ArrayList<>(JmhBenchmark.tableRows(result));
     for (ScenarioResult test : result.scenarios()) {
       rows.addAll(JmhSampleRows.of(JmhBenchmark.name(test), JmhBenchmark.params(test), test.ok()));
     }
@@ -127,16 +127,18 @@ public final class JmhTable {
     // only 1 of padding, because the plus-minus sign has two columns of its own
     int error = width("Error", Row::formattedError) + 1;
     int unit = width("Units", Row::unit) + 2;
+    Map<String, Integer> paramWidths = Maps.toMap(params, this::paramWidth);
+
     out.append(left(BENCHMARK, name));
     for (String param : params) {
-      out.append(right(header(param), paramWidth(param)));
+      out.append(right(header(param), paramWidths.getOrDefault(param, 0)));
     }
     out.append(right("Mode", mode)).append(right("Cnt", count)).append(right("Score", score));
     out.append("  ").append(right("Error", error)).append(right("Units", unit)).append('\n');
     for (Row row : rows) {
       out.append(left(row.benchmark(), name));
       for (String param : params) {
-        out.append(right(row.param(param), paramWidth(param)));
+        out.append(right(row.param(param), paramWidths.getOrDefault(param, 0)));
       }
       out.append(right(row.mode(), mode)).append(right(row.formattedCount(), count));
       out.append(right(row.formattedScore(), score));

@@ -44,6 +44,9 @@ public record Metric(
     Aggregation aggregation,
     @Nullable ToDoubleFunction<ScenarioSummary> summaryValue) {
 
+  private static final Map<String, MemberCost> COSTS_BY_LABEL =
+      Maps.uniqueIndex(Arrays.asList(MemberCost.values()), MemberCost::label);
+
   public Metric {
     Objects.requireNonNull(name, "name is null");
     Objects.requireNonNull(unit, "unit is null");
@@ -156,7 +159,7 @@ public record Metric(
 
   /** The cost of the members that this metric stands for; empty for other metrics. */
   public Optional<MemberCost> cost() {
-    return Arrays.stream(MemberCost.values()).filter(cost -> cost.label().equals(name)).findFirst();
+    return Optional.ofNullable(COSTS_BY_LABEL.get(name));
   }
 
   /**

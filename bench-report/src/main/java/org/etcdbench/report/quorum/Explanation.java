@@ -2,6 +2,7 @@ package org.etcdbench.report.quorum;
 
 import com.google.common.collect.Lists;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -175,8 +176,7 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
             .map(Comparison.Group::rows)
             .filter(rows -> MeasuredWrites.isPlainWrite(rows.get(0).result()))
             .sorted(
-                Comparator.comparing(
-                    rows -> ascending(rows).get(0), MeasuredWrites.representativeFirst()))
+                Comparator.comparing(Explanation::smallest, MeasuredWrites.representativeFirst()))
             .toList();
     List<Size> sizes =
         groups.stream()
@@ -212,6 +212,11 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
       sentences.add(0, "The leader differs: " + String.join(", then ", leaders) + ".");
     }
     return sentences;
+  }
+
+  private static ScenarioResult smallest(List<Comparison.Row> rows) {
+    return Collections.min(rows, Comparator.comparingInt(row -> row.result().scenario().members()))
+        .result();
   }
 
   private static List<ScenarioResult> ascending(List<Comparison.Row> rows) {

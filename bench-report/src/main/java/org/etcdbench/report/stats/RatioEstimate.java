@@ -151,10 +151,7 @@ public record RatioEstimate(
     boolean paired = design == Design.PAIRED;
     Optional<LogEstimate> spread =
         paired ? LogEstimate.paired(base, other) : LogEstimate.unpaired(base, other);
-    DoubleStream signs =
-        paired
-            ? IntStream.range(0, base.length).mapToDouble(i -> Math.signum(other[i] - base[i]))
-            : Arrays.stream(other).flatMap(y -> Arrays.stream(base).map(x -> Math.signum(y - x)));
+    double meanSign = paired ? meanSignOfPairs(base, other) : meanSignOfAll(base, other);
     return new RatioEstimate(
         design,
         base.length,
@@ -162,8 +159,33 @@ public record RatioEstimate(
         ratio,
         spread.map(known -> known.interval95(ratio)).orElse(null),
         spread.map(known -> known.pBeyond(1)).orElse(1.0),
-        (1 + signs.average().orElse(0)) / 2,
+        (1 + meanSign) / 2,
         spread.orElse(null));
+  }
+
+  private static double meanSignOfPairs(double[] base, double[] other) {
+    return IntStream.range(0, base.length)
+        .mapToDouble(i -> Math.signum(other[i] - base[i]))
+        .average()
+        .orElse(0);
+  }
+
+  /** The mean sign of the differences of all pairs, from one pass over the sorted scores. */
+  private static double meanSignOfAll(double[] base, double[] other) {
+    double[] sorted = Arrays.stream(base).sorted().toArray();
+    int below = 0;
+    int notAbove = 0;
+    long signs = 0;
+    for (double score : Arrays.stream(other).sorted().toArray()) {
+      while (below < sorted.length && sorted[below] < score) {
+        below++;
+      }
+      while (notAbove < sorted.length && sorted[notAbove] <= score) {
+        notAbove++;
+      }
+      signs += below - (sorted.length - notAbove);
+    }
+    return signs / ((double) base.length * other.length);
   }
 
   /**
@@ -173,8 +195,7 @@ public record RatioEstimate(
   public static RatioEstimate trimmed(double[] base, double[] other) {
     LogEstimate logs = LogEstimate.trimmed(base, other).orElseThrow();
     double ratio = Math.exp(logs.meanLog());
-    double signs =
-        IntStream.range(0, base.length).mapToDouble(i -> Math.signum(other[i] - base[i])).sum();
+
     return new RatioEstimate(
         Design.PAIRED,
         base.length,
@@ -182,7 +203,7 @@ public record RatioEstimate(
         ratio,
         logs.interval95(ratio),
         logs.pBeyond(1),
-        (1 + signs / base.length) / 2,
+        (1 + meanSignOfPairs(base, other)) / 2,
         logs);
   }
 

@@ -1,11 +1,15 @@
 package org.etcdbench.report.summary;
 
+import com.google.common.base.Suppliers;
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,6 +40,16 @@ final class Headlines {
   private final List<KeyFigure> figures;
   private final Function<KeyFigure, TestRow> tests;
 
+  /** The load and the target that the tests of all key figures share; empty if they differ. */
+  private final String commonLoad;
+
+  private final String commonTarget;
+
+  /** The targets of the tests, by their kind of requests. */
+  private final SetMultimap<List<Object>, Target> targets = HashMultimap.create();
+
+  private final Supplier<SizeConclusion> sizes = Suppliers.memoize(this::ofSizes);
+
   /**
    * Uses only the key figures that are ratios.
    *
@@ -52,6 +66,12 @@ final class Headlines {
     this.figures = figures.stream().filter(one -> one.source().base() != null).toList();
     this.values = new HeadlineChanges(effects, differences, this.figures);
     this.tests = tests;
+    this.commonLoad = Texts.common(this.figures.stream().map(tests).map(TestRow::load));
+    this.commonTarget = Texts.common(this.figures.stream().map(tests).map(TestRow::target));
+    for (Comparison.Group group : comparison.groups()) {
+      Scenario test = group.rows().get(0).result().scenario();
+      targets.put(kind(test), test.target());
+    }
   }
 
   /** The heading and the lines. Tests that are all invalid on one side give no lines. */
@@ -104,7 +124,7 @@ final class Headlines {
         ComparedRows.of(comparison).anyMatch(row -> row.result().scenario().writes())
             && sizesWithCost.size() < comparison.values().size() - 1;
     return effects.comparesSizes() && !lacksWrites && !figures.isEmpty()
-        ? ofSizes().sentence()
+        ? sizes.get().sentence()
         : Optional.empty();
   }
 
@@ -125,12 +145,12 @@ final class Headlines {
   List<HeadlineChange> leading(Headline headline) {
     return sizeConclusion().isEmpty()
         ? headline.changes().stream().limit(1).toList()
-        : ofSizes().mainChanges();
+        : sizes.get().mainChanges();
   }
 
   /** Whether the runs are too few to tell a size from the baseline. */
   boolean needsMoreRuns() {
-    return effects.comparesSizes() && !ofSizes().undecided().isEmpty();
+    return effects.comparesSizes() && !sizes.get().undecided().isEmpty();
   }
 
   /** The voting members at each size; empty unless sizes are compared. */
@@ -156,7 +176,7 @@ final class Headlines {
             .anyMatch(
                 one -> one.basis() == HeadlineChange.Basis.MEASURED && one.interval().isPresent());
     boolean allMembers =
-        common(TestRow::target).equals("all") && figures.stream().anyMatch(this::hasOtherTargets);
+        commonTarget.equals("all") && figures.stream().anyMatch(this::hasOtherTargets);
     String text =
         Texts.join(
             "; ",
@@ -176,7 +196,7 @@ final class Headlines {
   }
 
   private String setting() {
-    return Texts.join(", ", common(TestRow::load), valueSize());
+    return Texts.join(", ", commonLoad, valueSize());
   }
 
   /** Value size affects the cost of more members, because the leader sends each value to all. */
@@ -206,25 +226,18 @@ final class Headlines {
     return figures.stream().allMatch(one -> one.source().modeled());
   }
 
-  /** The value of a property that all key figures' tests share; empty if they differ. */
-  private String common(Function<TestRow, String> property) {
-    return Texts.common(figures.stream().map(tests).map(property));
+  private static List<Object> kind(Scenario test) {
+    return List.of(test.operation(), test.readConsistency());
   }
 
   private boolean hasOtherTargets(KeyFigure figure) {
     Scenario own = scenario(figure);
-    return comparison.groups().stream()
-        .map(group -> group.rows().get(0).result().scenario())
-        .anyMatch(
-            other ->
-                other.operation() == own.operation()
-                    && other.readConsistency().equals(own.readConsistency())
-                    && !other.target().equals(own.target()));
+    return targets.get(kind(own)).stream().anyMatch(other -> !other.equals(own.target()));
   }
 
   private HeadlineChange value(KeyFigure figure) {
     TestRow test = tests.apply(figure);
-    String load = common(TestRow::load).isEmpty() ? test.load() : "";
+    String load = commonLoad.isEmpty() ? test.load() : "";
     return values.of(figure, Texts.join(", ", requests(figure), load, test.details()), test.load());
   }
 
@@ -240,8 +253,7 @@ final class Headlines {
     TestRow test = tests.apply(figure);
     // reads are on all members unless the line names another target
     boolean implied =
-        common(TestRow::target).equals("all")
-            || (test.target().equals("all") && !scenario(figure).writes());
+        commonTarget.equals("all") || (test.target().equals("all") && !scenario(figure).writes());
     return hasOtherTargets(figure) && !implied ? test.name() : test.operation();
   }
 

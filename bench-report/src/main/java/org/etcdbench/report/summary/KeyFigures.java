@@ -6,7 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
@@ -26,6 +28,7 @@ import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.LogEstimate;
+import org.etcdbench.report.util.Groups;
 
 /** Chooses the test that represents each operation in the headline, and computes its figures. */
 final class KeyFigures {
@@ -35,6 +38,7 @@ final class KeyFigures {
   private final RowWords words;
   private final boolean ratios;
   private final Metric latency;
+  private final List<KeyFigure> ofEveryTest;
 
   KeyFigures(List<BenchResult> results, Comparison comparison) {
     this.comparison = comparison;
@@ -51,6 +55,7 @@ final class KeyFigures {
             .filter(row -> inHeadline(row.scenario()) && timed(row.scenario()))
             .anyMatch(row -> preferred.withheldBy(row.verdict()));
     this.latency = ratios && withheld ? Metrics.LATENCY_P50 : preferred;
+    this.ofEveryTest = headlineGroups(comparison).flatMap(this::candidates).toList();
   }
 
   /** The latency that the summary shows. */
@@ -97,7 +102,7 @@ final class KeyFigures {
 
   /** A figure for each valid test, of which {@link #all} chooses some. */
   List<KeyFigure> ofEveryTest() {
-    return headlineGroups(comparison).flatMap(this::candidates).toList();
+    return ofEveryTest;
   }
 
   /**
@@ -106,7 +111,14 @@ final class KeyFigures {
    */
   List<KeyFigure> all() {
     List<KeyFigure> all = ofEveryTest();
-    List<KeyFigure> candidates = all.stream().filter(one -> !hidesSlowMembers(one, all)).toList();
+    Set<String> showingSlowMembers =
+        all.stream()
+            .map(one -> one.source().row())
+            .filter(effects::showsSlowMembers)
+            .map(Comparison.Row::value)
+            .collect(Collectors.toSet());
+    List<KeyFigure> candidates =
+        all.stream().filter(one -> !hidesSlowMembers(one, showingSlowMembers)).toList();
     boolean throughputTests = candidates.stream().anyMatch(one -> test(one).saturates());
     Comparator<KeyFigure> preference =
         Comparator.comparing((KeyFigure one) -> !distorted(one))
@@ -122,12 +134,11 @@ final class KeyFigures {
                 !(throughputTests && distorted(one))
                     || effects.showsSlowMembers(one.source().row()))
         .forEach(one -> chosen.merge(one.name(), one, BinaryOperator.maxBy(preference)));
-    List<String> order = candidates.stream().map(KeyFigure::name).distinct().toList();
+    Map<String, List<KeyFigure>> byName = Groups.by(candidates, KeyFigure::name);
     List<KeyFigure> figures =
-        order.stream().flatMap(name -> Stream.ofNullable(chosen.get(name))).toList();
+        byName.keySet().stream().flatMap(name -> Stream.ofNullable(chosen.get(name))).toList();
     return Stream.concat(
-            figures.stream().flatMap(figure -> toLeader(figure, candidates).stream()),
-            figures.stream())
+            figures.stream().flatMap(figure -> toLeader(figure, byName).stream()), figures.stream())
         .toList();
   }
 
@@ -135,31 +146,26 @@ final class KeyFigures {
    * Whether a throughput test must yield to a lighter load of writes that shows slow members. With
    * little CPU for each member, writes queue for so long that a slow disk hardly matters.
    */
-  private boolean hidesSlowMembers(KeyFigure figure, List<KeyFigure> all) {
+  private boolean hidesSlowMembers(KeyFigure figure, Set<String> showingSlowMembers) {
     Comparison.Row row = figure.source().row();
-    boolean littleCpu =
-        effects.limitsUnavailable(row) || !effects.quota(figure.source().group()).isEmpty();
     return effects.comparesSizes()
-        && littleCpu
+        && showingSlowMembers.contains(row.value())
+        && (effects.limitsUnavailable(row) || !effects.quota(figure.source().group()).isEmpty())
         && test(figure).writes()
-        && test(figure).saturates()
-        && all.stream()
-            .map(other -> other.source().row())
-            .anyMatch(
-                other -> other.value().equals(row.value()) && effects.showsSlowMembers(other));
+        && test(figure).saturates();
   }
 
   /**
    * Finds the matching test that writes only to the leader. A size comparison shows both, because a
    * larger cluster takes connections off the leader, which hides part of the replication cost.
    */
-  private Optional<KeyFigure> toLeader(KeyFigure spread, List<KeyFigure> candidates) {
+  private Optional<KeyFigure> toLeader(KeyFigure spread, Map<String, List<KeyFigure>> byName) {
     Scenario test = test(spread);
     if (!effects.comparesSizes() || !test.writes() || test.target().equals(Target.LEADER)) {
       return Optional.empty();
     }
-    return candidates.stream()
-        .filter(one -> one.name().equals(spread.name()) && test(one).load().equals(test.load()))
+    return byName.getOrDefault(spread.name(), List.of()).stream()
+        .filter(one -> test(one).load().equals(test.load()))
         .filter(one -> test(one).target().equals(Target.LEADER))
         .findFirst()
         .map(one -> one.named(one.source().operation() + " to the leader"));

@@ -1,5 +1,6 @@
 package org.etcdbench.report.summary;
 
+import com.google.common.collect.Streams;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -107,12 +108,12 @@ record LargestChanges(
   private Stream<Found> speeds(Comparison.Group group) {
     TestRow test = tests.apply(group);
     Metric metric = test.open() ? latency : Metrics.QPS;
-    return group.rows().stream()
-        .flatMap(
-            row ->
-                test.of(row.value()).stream()
-                    .map(figures -> isValid(group, row) ? test.telling(figures) : Change.NONE)
-                    .map(change -> new Found(group, row, metric, change)));
+    return Streams.zip(
+        group.rows().stream(),
+        test.figures().stream(),
+        (row, figures) ->
+            new Found(
+                group, row, metric, isValid(group, row) ? test.telling(figures) : Change.NONE));
   }
 
   private static boolean isValid(Comparison.Group group, Comparison.Row row) {

@@ -1,6 +1,7 @@
 package org.etcdbench.report.summary;
 
 import java.util.EnumSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -26,9 +27,17 @@ final class MachineEffects {
   private final List<BenchResult> results;
   private final Comparison comparison;
 
+  /** Whether each result is imported, which takes a pass over its rows. */
+  private final List<Boolean> imported;
+
+  /** Each row of a group asks for them. Keyed by identity, because a hash would cover all runs. */
+  private final IdentityHashMap<Comparison.Group, EnumSet<Mark>> marksByGroup =
+      new IdentityHashMap<>();
+
   MachineEffects(List<BenchResult> results, Comparison comparison) {
     this.results = List.copyOf(results);
     this.comparison = comparison;
+    this.imported = results.stream().map(BenchResult::imported).toList();
   }
 
   boolean comparesSizes() {
@@ -51,7 +60,11 @@ final class MachineEffects {
   }
 
   Set<Mark> marks(Comparison.Group group) {
-    Set<Mark> marks = EnumSet.noneOf(Mark.class);
+    return marksByGroup.computeIfAbsent(group, this::findMarks).clone();
+  }
+
+  private EnumSet<Mark> findMarks(Comparison.Group group) {
+    EnumSet<Mark> marks = EnumSet.noneOf(Mark.class);
     if (group.rows().stream().anyMatch(MachineEffects::throttled)) {
       marks.add(Mark.THROTTLED);
     }
@@ -98,7 +111,7 @@ final class MachineEffects {
   }
 
   private boolean hasIdenticalMembers(Comparison.Row row) {
-    return IdenticalMembers.in(results.get(row.source()));
+    return isLocal(row) && IdenticalMembers.in(results.get(row.source()));
   }
 
   /** Such as {@code 0.12 CPU per member}; empty unless etcd-bench set a quota for all rows. */
@@ -146,7 +159,7 @@ final class MachineEffects {
 
   /** Whether etcd-bench started the row's members on its own machine. */
   boolean isLocal(Comparison.Row row) {
-    return Results.isLocal(results.get(row.source()));
+    return !imported.get(row.source()) && Results.isLocal(results.get(row.source()));
   }
 
   /** Whether a delay between the row's members was simulated. */
@@ -176,7 +189,7 @@ final class MachineEffects {
     }
     double cpus = Objects.requireNonNullElse(environment.cpuLimit(), (double) environment.cpus());
     return !environment.existingCluster()
-        && !results.get(row.source()).imported()
+        && !imported.get(row.source())
         && !hadShare(row)
         && involvesSeveralMembers(test)
         && cpus < test.members();

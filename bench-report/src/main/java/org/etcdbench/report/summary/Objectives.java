@@ -2,6 +2,7 @@ package org.etcdbench.report.summary;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.GeneratorPauses;
@@ -22,6 +23,7 @@ import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.metric.SideBySide;
 import org.etcdbench.report.summary.Objective.Outcome;
 import org.etcdbench.report.summary.Objective.Verdict;
+import org.etcdbench.report.util.Groups;
 
 /** Checks measured figures against user-defined targets. */
 final class Objectives {
@@ -59,11 +61,14 @@ final class Objectives {
     if (results.size() == 1 && sizes.isPresent()) {
       return StorageTargets.of(slo, results.get(0), sizes.get());
     }
+    List<Boolean> wasStopped =
+        results.stream().map(result -> CompletedRuns.stoppedRun(result).isPresent()).toList();
     List<Outcome> outcomes = new ArrayList<>();
+    Map<String, List<Comparison.Row>> byValue =
+        Groups.by(ComparedRows.of(comparison).toList(), Comparison.Row::value);
     for (String value : comparison.values()) {
       List<Comparison.Row> rows =
-          ComparedRows.of(comparison)
-              .filter(row -> row.value().equals(value))
+          byValue.getOrDefault(value, List.of()).stream()
               .filter(row -> slo.appliesTo(row.result().scenario()))
               // the audit also writes to members that the user's tests avoid
               .filter(row -> !AuditRow.is(results.get(row.source()), row.result().scenario()))
@@ -72,9 +77,7 @@ final class Objectives {
           new TargetEvidence(
                   slo, results, some -> withoutOwnEffects(slo, value, some, results, words))
               .of(rows);
-      boolean stopped =
-          rows.stream()
-              .anyMatch(row -> CompletedRuns.stoppedRun(results.get(row.source())).isPresent());
+      boolean stopped = rows.stream().anyMatch(row -> wasStopped.get(row.source()));
       Outcome present = stopped ? afterStop(outcome) : outcome;
       outcomes.add(withResumedStops(slo, present, rows, results, words));
     }

@@ -78,6 +78,9 @@ public final class PausedRun {
 
   /** The row that has the observations of this one: its test if it is a part, or else itself. */
   public static ScenarioResult testOf(BenchResult result, ScenarioResult row) {
+    if (!row.scenario().partOfAnother()) {
+      return row;
+    }
     return result.scenarios().stream()
         .filter(whole -> whole.scenario().parts().contains(row.scenario()))
         .findFirst()

@@ -2,6 +2,8 @@ package org.etcdbench.report.summary;
 
 import static org.etcdbench.core.util.Units.PERCENT;
 
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -36,9 +38,15 @@ final class RunSentences {
   private final String members;
   private final String latencyName;
   private final List<TestRow> tests;
+  private final SetMultimap<String, String> targetsByOperation = HashMultimap.create();
+  private final SetMultimap<String, String> loadsByOperation = HashMultimap.create();
+  private final boolean detailsDiffer;
 
-  /** The key figures that are throughputs, with their table rows. */
-  private final Map<KeyFigure, Figures> throughputs = new HashMap<>();
+  /** The key figures that are throughputs. */
+  private final List<KeyFigure> throughputs = new ArrayList<>();
+
+  /** Their rows in the table. */
+  private final Set<Figures> throughputRows = new HashSet<>();
 
   /** The figures of tests with one client. */
   private final Set<Figures> singleClient = new HashSet<>();
@@ -55,16 +63,23 @@ final class RunSentences {
             .filter(group -> !ImportedChecks.judge(group))
             .map(rows::of)
             .toList();
+    for (TestRow test : tests) {
+      targetsByOperation.put(test.operation(), test.target());
+      loadsByOperation.put(test.operation(), test.load());
+    }
+    this.detailsDiffer = Groups.differ(tests, TestRow::details);
     for (KeyFigure figure : figures) {
       KeyFigure.Source source = figure.source();
       if (source.base() == null && source.metric().equals(Metrics.QPS)) {
-        throughputs.put(figure, rows.of(figure).of(source.row().value()).orElseThrow());
+        throughputs.add(figure);
+        throughputRows.add(rows.of(figure).of(source.row().value()).orElseThrow());
       }
     }
     for (Comparison.Group group : comparison.groups()) {
-      for (Comparison.Row row : group.rows()) {
+      for (int i = 0; i < group.rows().size(); i++) {
+        Comparison.Row row = group.rows().get(i);
         if (row.result().clients().equals(OptionalInt.of(1))) {
-          rows.of(group).of(row.value()).ifPresent(singleClient::add);
+          singleClient.add(rows.of(group).figures().get(i));
         }
         ramps.putAll(TestRows.phasesByLabel(row.result()));
       }
@@ -118,12 +133,10 @@ final class RunSentences {
    * Such as {@code writes/s}, with whatever distinguishes the test from others of its operation.
    */
   private String requestsPerSecond(TestRow test) {
-    List<TestRow> alike =
-        tests.stream().filter(other -> other.operation().equals(test.operation())).toList();
-    boolean byTarget = alike.stream().map(TestRow::target).distinct().count() > 1;
+    boolean byTarget = targetsByOperation.get(test.operation()).size() > 1;
     String requests =
         RowWords.perSecond(RowWords.uncapitalized(byTarget ? test.name() : test.operation()));
-    boolean byLoad = byRate() && alike.stream().map(TestRow::load).distinct().count() > 1;
+    boolean byLoad = byRate() && loadsByOperation.get(test.operation()).size() > 1;
     return requests + (byLoad && !test.load().isEmpty() ? " with " + test.load() : "");
   }
 
@@ -177,9 +190,7 @@ final class RunSentences {
 
   /** The settings that tell a test from the others, such as its variant; may be empty. */
   private String variant(TestRow test) {
-    return tests.stream().allMatch(other -> other.details().equals(test.details()))
-        ? ""
-        : test.details();
+    return detailsDiffer ? test.details() : "";
   }
 
   static String inParentheses(String text) {
@@ -251,8 +262,7 @@ final class RunSentences {
         closed.stream()
             .filter(rate -> rate.figures().usable() && Double.isFinite(rate.figures().perSec()))
             .toList();
-    List<Rate> keys =
-        all.stream().filter(rate -> throughputs.containsValue(rate.figures())).toList();
+    List<Rate> keys = all.stream().filter(rate -> throughputRows.contains(rate.figures())).toList();
     Map<String, Rate> shown = highest(keys.isEmpty() ? all : keys);
     // one client waits for each response, so its rate shows latency and not a limit of the cluster
     List<String> single = texts(shown, singleClient::contains);
@@ -294,7 +304,7 @@ final class RunSentences {
   String certainty() {
     // NaN if a test has a single run
     double worstPct =
-        throughputs.keySet().stream()
+        throughputs.stream()
             .mapToDouble(figure -> figure.halfWidthPct().orElse(Double.NaN))
             .max()
             .orElse(Double.NaN);

@@ -3,6 +3,7 @@ package org.etcdbench.report.summary;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -128,7 +129,7 @@ record SizeConclusion(
     HeadlineChange main = mainOf(writes.isEmpty() ? ofSize : writes);
     Optional<HeadlineChange> other =
         ofSize.stream()
-            .filter(one -> withOthers && !one.equals(main) && !writes.contains(one))
+            .filter(one -> withOthers && !one.equals(main) && !one.scenario().writes())
             .filter(SizeConclusion::isStated)
             .max(IMPORTANCE);
     return Stream.concat(Stream.of(main), other.stream()).toList();
@@ -139,8 +140,15 @@ record SizeConclusion(
    * gain that dwarfs the other changes, such as that from removing a slow minority, comes first.
    */
   private static HeadlineChange mainOf(List<HeadlineChange> all) {
+    Map<String, List<HeadlineChange>> overAll =
+        Groups.by(all.stream().filter(SizeConclusion::mayCover).toList(), HeadlineChange::load);
     List<HeadlineChange> candidates =
-        all.stream().filter(one -> all.stream().noneMatch(other -> covers(other, one))).toList();
+        all.stream()
+            .filter(
+                one ->
+                    overAll.getOrDefault(one.load(), List.of()).stream()
+                        .noneMatch(other -> covers(other, one)))
+            .toList();
     return candidates.stream()
         .filter(one -> isStated(one) && isLoss(one))
         .max(IMPORTANCE)
@@ -152,14 +160,16 @@ record SizeConclusion(
    * At a fixed rate, the latency over all members is what clients see, and what a prediction leads
    * with. If its change is known, it stands for that at the leader, unless only that is a loss.
    */
+  private static boolean mayCover(HeadlineChange change) {
+    return change.scenario().target().equals(Target.ALL)
+        && change.scenario().load() instanceof OpenLoad
+        && isMeasuredLatency(change)
+        && isStated(change);
+  }
+
   private static boolean covers(HeadlineChange overAll, HeadlineChange toLeader) {
-    return overAll.scenario().target().equals(Target.ALL)
-        && toLeader.scenario().target().equals(Target.LEADER)
-        && overAll.scenario().load() instanceof OpenLoad
+    return toLeader.scenario().target().equals(Target.LEADER)
         && overAll.scenario().operation() == toLeader.scenario().operation()
-        && overAll.load().equals(toLeader.load())
-        && isMeasuredLatency(overAll)
-        && isStated(overAll)
         && (isLoss(overAll) || !isLoss(toLeader) || !isStated(toLeader));
   }
 

@@ -151,7 +151,7 @@ final class Summarizer {
             && !headline.conclusion().isEmpty()
             && slos.isEmpty()
             && SweptSetting.of(comparison).isEmpty();
-    return onlyHeadline ? AnswerRows.ofHeadline(shownFigures()) : AnswerRows.ofAll(results);
+    return onlyHeadline ? AnswerRows.ofHeadline(shownFigures()) : AnswerRows.ALL;
   }
 
   private Standing standing(List<TestRow> all, List<TestRow> wholes) {

@@ -96,7 +96,10 @@ record TargetEvidence(
   }
 
   private ScenarioResult testOf(Comparison.Row row) {
-    return PausedRun.testOf(results.get(row.source()), row.result());
+    // an imported row has no observations
+    return row.result().importedRow().isPresent()
+        ? row.result()
+        : PausedRun.testOf(results.get(row.source()), row.result());
   }
 
   private static int rank(Outcome outcome) {

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.report.util.ComparedFigures;
+import org.etcdbench.report.util.Subsets;
 import org.etcdbench.report.util.Texts;
 
 /**
@@ -52,6 +53,22 @@ public record TestRow(
   /** The full name, such as {@code Writes to the leader, 100 clients}. */
   public String label() {
     return Texts.join(", ", name, load, details);
+  }
+
+  /** Returns a copy with at most this many figures. */
+  public TestRow withFirstFigures(int max) {
+    return new TestRow(
+        name,
+        operation,
+        target,
+        load,
+        details,
+        open,
+        part,
+        times,
+        Subsets.first(figures, max),
+        marks,
+        quota);
   }
 
   /** The figures for this value of the compared key. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
@@ -32,10 +33,9 @@ record Warnings(List<BenchResult> results, AnswerRows answer) {
     List<String> warnings = new ArrayList<>();
     laggingWatcher().ifPresent(warnings::add);
     errors().ifPresent(warnings::add);
-    firstWith(Finding.Code.GENERATOR_OVERHEAD, Results.rows(results).toList())
-        .ifPresent(warnings::add);
+    firstWith(Finding.Code.GENERATOR_OVERHEAD, row -> true).ifPresent(warnings::add);
     firstWith(Finding.Code.GENERATOR_COMPILING, answer.timed()).ifPresent(warnings::add);
-    OtherProcesses.warning(results, answer.all()::contains).ifPresent(warnings::add);
+    OtherProcesses.warning(results, answer.all()).ifPresent(warnings::add);
     InvocationError.stealWarning(results).ifPresent(warnings::add);
     sentence(Finding.Code.SHARED_TLS_PORT).filter(any -> portMatters()).ifPresent(warnings::add);
     Stream.of(
@@ -107,12 +107,15 @@ record Warnings(List<BenchResult> results, AnswerRows answer) {
   }
 
   /** The first affected test stands for all of them. */
-  private Optional<String> firstWith(Finding.Code code, List<ScenarioResult> among) {
+  private Optional<String> firstWith(Finding.Code code, Predicate<ScenarioResult> among) {
+    if (results.stream().noneMatch(result -> Results.verdictHas(result, code))) {
+      return Optional.empty();
+    }
     List<ScenarioResult> tests =
         Results.rows(results).filter(row -> !row.scenario().partOfAnother()).toList();
     RowWords words = RowWords.of(tests, Set.of());
     List<String> affected = new ArrayList<>();
-    for (ScenarioResult row : tests.stream().filter(among::contains).toList()) {
+    for (ScenarioResult row : tests.stream().filter(among).toList()) {
       String name = tests.size() == 1 ? "" : words.of(row) + ": ";
       row.verdict().findings().stream()
           .filter(finding -> finding.code() == code)

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.Comparison;
@@ -97,6 +98,7 @@ record WorstOutcome(
 
   /** The worst first. */
   private List<Setback> setbacks() {
+    double leadingFactor = leadingFactor();
     List<Setback> all =
         KeyFigures.headlineGroups(comparison)
             .filter(
@@ -106,7 +108,7 @@ record WorstOutcome(
             .filter(
                 one ->
                     one.trouble() != Trouble.DISTURBED
-                        || (one.isNew() && one.lossFactor() >= MUCH_WORSE * leadingFactor()))
+                        || (one.isNew() && one.lossFactor() >= MUCH_WORSE * leadingFactor))
             .sorted(BY_HARM.reversed())
             .toList();
     // the parts of a test repeat its trouble
@@ -138,9 +140,12 @@ record WorstOutcome(
    */
   private Optional<HeadlineChange> muchWorseThan(double factor) {
     boolean calm = !leadsWithLoss() || leadingFactor() < MUCH_WORSE;
+    // the headline may have a test by another metric, or as an estimate
+    Set<List<Object>> shown =
+        headline.changes().stream().map(WorstOutcome::test).collect(Collectors.toSet());
     return Stream.concat(
             headline.changes().stream().filter(one -> one.decision() != Change.Kind.UNKNOWN),
-            largest.significant().stream().filter(one -> calm && !isShown(one)))
+            largest.significant().stream().filter(one -> calm && !shown.contains(test(one))))
         .filter(
             one -> one.basis() == HeadlineChange.Basis.MEASURED && one.metric().cost().isEmpty())
         .filter(
@@ -148,13 +153,8 @@ record WorstOutcome(
         .max(Comparator.comparingDouble(ChangeClauses::lossFactor));
   }
 
-  /** Whether the headline has this test, perhaps by another metric or as an estimate. */
-  private boolean isShown(HeadlineChange change) {
-    return headline.changes().stream()
-        .anyMatch(
-            one ->
-                one.scenario().equals(change.scenario())
-                    && one.other().value().equals(change.other().value()));
+  private static List<Object> test(HeadlineChange change) {
+    return List.of(change.scenario(), change.other().value());
   }
 
   private boolean leadsWithLoss() {

@@ -16,6 +16,15 @@ public final class Groups {
         .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
   }
 
+  /** Whether the items have several values. */
+  public static <T> boolean differ(List<T> items, Function<T, ?> value) {
+    if (items.isEmpty()) {
+      return false;
+    }
+    Object first = value.apply(items.get(0));
+    return !items.stream().map(value).allMatch(first::equals);
+  }
+
   /** Converts each label and its items to one value. */
   public static <T, R> List<R> map(
       List<T> items, Function<T, String> label, BiFunction<String, List<T>, R> group) {

@@ -12,6 +12,19 @@ public final class Printable {
 
   /** The text with a question mark for each unsafe character. */
   public static String of(CharSequence text) {
-    return UNSAFE.matcher(text).replaceAll("?");
+    String whole = text.toString();
+    return hasCandidate(whole) ? UNSAFE.matcher(whole).replaceAll("?") : whole;
+  }
+
+  /** Whether the pattern can match. It would take seconds to search the report of a long table. */
+  public static boolean hasCandidate(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      boolean usual = (c >= ' ' && c <= '~') || c == '\n' || c == '\t';
+      if (!usual && (Character.isISOControl(c) || Character.getType(c) == Character.FORMAT)) {
+        return true;
+      }
+    }
+    return false;
   }
 }

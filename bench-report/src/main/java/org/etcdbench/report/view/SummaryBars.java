@@ -23,6 +23,7 @@ import org.etcdbench.report.summary.Mark;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.TestRow;
 import org.etcdbench.report.util.Groups;
+import org.etcdbench.report.util.Subsets;
 import org.etcdbench.report.util.Texts;
 
 /** The bar charts on the first screen of the HTML page. Those of one unit share a scale. */
@@ -51,7 +52,12 @@ record SummaryBars(Summary summary) {
     if (omitted > 0) {
       notes.add(Units.count(omitted, "more test") + " in the Comparison section.");
     }
-    List<TestRow> shown = summary.tests().stream().limit(maxTests).toList();
+    List<TestRow> whole = Subsets.first(summary.tests(), maxTests);
+    List<TestRow> shown =
+        whole.stream().map(test -> test.withFirstFigures(SummaryRows.MAX_VALUES)).toList();
+    if (whole.stream().anyMatch(test -> test.figures().size() > SummaryRows.MAX_VALUES)) {
+      notes.add("Only the first " + SummaryRows.MAX_VALUES + " values have a bar.");
+    }
     notes.add(
         SummaryLabels.uncertainLegend(
             summary, shown.stream().flatMap(test -> test.figures().stream().map(test::telling))));

@@ -1,19 +1,22 @@
 package org.etcdbench.report.view;
 
+import com.google.common.base.Suppliers;
+import com.google.common.collect.Sets;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.summary.Figures;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.TestRow;
 
-/**
- * Chooses the rows of the summary table. Each shorter variant omits the least important row.
- *
- * @param hasChanges whether values are compared with a baseline; different request rates are not
- */
-record SummaryRows(Summary summary, boolean hasChanges) {
+/** Chooses the rows of the summary table. Each shorter variant omits the least important row. */
+final class SummaryRows {
+  /** The compared values of a test stay together, up to this many. */
+  static final int MAX_VALUES = 50;
+
   private static final int MIN_ROWS = 3;
   private static final int MAX_ROWS = 20;
   private static final int MAX_VALUES_SIDE_BY_SIDE = 4;
@@ -23,6 +26,14 @@ record SummaryRows(Summary summary, boolean hasChanges) {
 
   /** This many of the slowest request kinds in a mix rank before the most frequent ones. */
   private static final int SLOWEST_PARTS = 2;
+
+  private final Summary summary;
+  private final List<Row> all;
+
+  /** The rows of the longest variant, the most important first. */
+  private final Supplier<List<Row>> ranked = Suppliers.memoize(this::rank);
+
+  private final boolean hasChanges;
 
   /** A test's figures for one compared value or one phase. */
   record Row(TestRow test, Figures figures) {
@@ -47,17 +58,21 @@ record SummaryRows(Summary summary, boolean hasChanges) {
     boolean phase() {
       return !test.figures().contains(figures);
     }
-
-    boolean changed() {
-      return test.figures().stream().anyMatch(one -> test.telling(one).significant());
-    }
   }
 
   SummaryRows(Summary summary) {
-    this(
-        summary,
-        summary.compares()
-            && summary.key().ofScenario().filter(ScenarioKey.RATE::equals).isEmpty());
+    this.summary = summary;
+    this.hasChanges =
+        summary.compares() && summary.key().ofScenario().filter(ScenarioKey.RATE::equals).isEmpty();
+    this.all =
+        summary.tests().stream()
+            .flatMap(test -> figures(test).map(one -> new Row(test, one)))
+            .toList();
+  }
+
+  /** Whether values are compared with a baseline; different request rates are not. */
+  boolean hasChanges() {
+    return hasChanges;
   }
 
   /** Whether each test has a single row for all compared values. */
@@ -66,9 +81,7 @@ record SummaryRows(Summary summary, boolean hasChanges) {
   }
 
   List<Row> all() {
-    return summary.tests().stream()
-        .flatMap(test -> figures(test).map(one -> new Row(test, one)))
-        .toList();
+    return all;
   }
 
   private Stream<Figures> figures(TestRow test) {
@@ -90,20 +103,29 @@ record SummaryRows(Summary summary, boolean hasChanges) {
 
   /** The rows of a variant, in their original order. Rows that are compared stay together. */
   List<Row> shown(int variant) {
-    List<Row> all = all();
-    List<Row> top =
-        all.stream()
-            .sorted(byImportance(all))
-            .limit(Math.min(all.size(), MAX_ROWS) - variant)
-            .toList();
-    List<TestRow> tests = top.stream().map(Row::test).toList();
-    return all.stream()
-        .filter(row -> hasChanges() ? tests.contains(row.test()) : top.contains(row))
+    List<Row> top = ranked.get().subList(0, ranked.get().size() - variant);
+    if (!hasChanges) {
+      return all.stream().filter(top::contains).toList();
+    }
+    Set<TestRow> tests = Sets.newIdentityHashSet();
+    top.forEach(row -> tests.add(row.test()));
+    return summary.tests().stream()
+        .filter(tests::contains)
+        .map(test -> test.withFirstFigures(MAX_VALUES))
+        .flatMap(test -> figures(test).map(one -> new Row(test, one)))
         .toList();
   }
 
+  private List<Row> rank() {
+    return all.stream().sorted(byImportance()).limit(MAX_ROWS).toList();
+  }
+
   /** Ranks tests before their parts, and invalid rows before valid ones. */
-  private static Comparator<Row> byImportance(List<Row> all) {
+  private Comparator<Row> byImportance() {
+    Set<TestRow> changed = Sets.newIdentityHashSet();
+    summary.tests().stream()
+        .filter(test -> test.figures().stream().anyMatch(one -> test.telling(one).significant()))
+        .forEach(changed::add);
     // the latency of the last watcher is an upper bound for the others
     List<TestRow> watchers =
         all.stream()
@@ -122,7 +144,7 @@ record SummaryRows(Summary summary, boolean hasChanges) {
     return Comparator.comparing((Row row) -> row.test().part())
         .thenComparing(row -> row.figures().usable())
         .thenComparing(row -> earlierWatchers.contains(row.test()))
-        .thenComparing(row -> !row.changed())
+        .thenComparing(row -> !changed.contains(row.test()))
         .thenComparing(row -> !slowest.contains(row))
         .thenComparingDouble(row -> row.test().part() ? -row.figures().perSec() : 0);
   }

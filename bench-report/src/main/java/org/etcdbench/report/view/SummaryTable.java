@@ -39,6 +39,8 @@ final class SummaryTable {
   private final Summary summary;
   private final SummaryRows rows;
   private final List<Row> shown;
+  private final boolean groupsByQuota;
+  private final boolean groupsByLoad;
   private final List<Head> heads = new ArrayList<>();
   private final List<Function<Row, Cell>> columns = new ArrayList<>();
   private final List<Change> changes = new ArrayList<>();
@@ -48,6 +50,8 @@ final class SummaryTable {
     this.summary = summary;
     this.rows = rows;
     this.shown = rows.shown(variant);
+    this.groupsByQuota = groupsByQuota();
+    this.groupsByLoad = groupsByLoad();
     addNames();
     if (rows.sideBySide()) {
       addComparedFigures();
@@ -134,7 +138,7 @@ final class SummaryTable {
     }
     // each phase shows its own rate, and the rates of a mix would fill a third of the line
     boolean phasedMix = any(TestRow::part) && shown.stream().anyMatch(Row::phase);
-    if (phasedMix || comparesOnePhasedMix() || groupsByLoad()) {
+    if (phasedMix || comparesOnePhasedMix() || groupsByLoad) {
       return;
     }
     if (isShared(TestRow::load)) {
@@ -282,22 +286,21 @@ final class SummaryTable {
         test.quota().isEmpty()
             ? "without that quota, so these rates can be higher"
             : "slowed by a quota of " + test.quota() + " (latency includes pauses)";
-    String label =
-        Texts.join(", ", groupsByLoad() ? test.load() : "", groupsByQuota() ? quota : "");
+    String label = Texts.join(", ", groupsByLoad ? test.load() : "", groupsByQuota ? quota : "");
     return label.isEmpty() ? "" : RowWords.capitalized(label) + ":";
   }
 
   /** Rates with and without a quota are not comparable, so each kind has its own heading. */
   private boolean groupsByQuota() {
-    return !any(TestRow::partlyThrottled)
+    return any(test -> !test.quota().isEmpty())
         && any(test -> test.quota().isEmpty())
-        && any(test -> !test.quota().isEmpty());
+        && !any(TestRow::partlyThrottled);
   }
 
   /** Headings for a few common loads leave more room for the compared values than a column. */
   private boolean groupsByLoad() {
     long loads = distinct(TestRow::load);
-    boolean wide = groupsByQuota() || !summary.marks().isEmpty() || summary.values().size() > 2;
+    boolean wide = groupsByQuota || !summary.marks().isEmpty() || summary.values().size() > 2;
     return rows.sideBySide()
         && wide
         && loads > 1
@@ -314,7 +317,7 @@ final class SummaryTable {
 
   /** The marks that the heading of the test's group does not already explain. */
   private Set<Mark> marks(TestRow test) {
-    return groupsByQuota() && !test.quota().isEmpty()
+    return groupsByQuota && !test.quota().isEmpty()
         ? Sets.difference(test.marks(), Set.of(Mark.THROTTLED))
         : test.marks();
   }

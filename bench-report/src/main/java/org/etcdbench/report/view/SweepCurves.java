@@ -1,6 +1,7 @@
 package org.etcdbench.report.view;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Set;
@@ -25,6 +26,7 @@ import org.etcdbench.report.summary.Mark;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.util.Groups;
 import org.etcdbench.report.util.Results;
+import org.etcdbench.report.util.Subsets;
 import org.etcdbench.report.util.Texts;
 
 /**
@@ -33,6 +35,9 @@ import org.etcdbench.report.util.Texts;
 public final class SweepCurves {
   /** The curves of further tests are folded. */
   private static final int MAX_OPEN_TESTS = 2;
+
+  /** More points than this would touch each other. */
+  private static final int MAX_POINTS = 200;
 
   private final SweptSetting sweep;
   private final List<BenchResult> results;
@@ -85,7 +90,13 @@ public final class SweepCurves {
     List<ScenarioResult> rows =
         sweep.tests().stream().flatMap(List::stream).map(Comparison.Row::result).toList();
     boolean sharedCpus =
-        results.stream().anyMatch(result -> Summary.of(result).marks().contains(Mark.SHARED_CPUS));
+        results.stream()
+            .filter(result -> !result.imported())
+            .anyMatch(result -> Summary.of(result).marks().contains(Mark.SHARED_CPUS));
+    boolean partial =
+        sweep.tests().stream()
+            .flatMap(test -> Groups.by(test, this::series).values().stream())
+            .anyMatch(line -> line.size() > MAX_POINTS);
     return Texts.join(
         " ",
         rows.stream().anyMatch(row -> row.runCount() > 1)
@@ -94,16 +105,13 @@ public final class SweepCurves {
         rows.stream().allMatch(row -> row.verdict().valid())
             ? ""
             : "Overloaded and other invalid tests have no point.",
+        partial ? "A curve shows at most " + MAX_POINTS + " evenly chosen points." : "",
         sharedCpus ? Mark.SHARED_CPUS.explanation() : "");
   }
 
   private CurveChart chart(List<Comparison.Row> test, Metric metric) {
     List<CurveChart.Line> lines =
-        Groups.map(
-            test,
-            this::series,
-            (label, rows) ->
-                new CurveChart.Line(label, rows.stream().map(row -> point(row, metric)).toList()));
+        Groups.map(test, this::series, (label, rows) -> line(label, rows, metric));
     return new CurveChart(
         RowWords.capitalized(words.of(test.get(0).result())) + ": " + metric.title(),
         axisTitle(),
@@ -111,6 +119,14 @@ public final class SweepCurves {
         metric.equals(Metrics.QPS) ? Unit.PER_SEC : Unit.MS,
         lines,
         List.of());
+  }
+
+  private CurveChart.Line line(String label, List<Comparison.Row> rows, Metric metric) {
+    List<Comparison.Row> ascending =
+        rows.stream().sorted(Comparator.comparingDouble(sweep::value)).toList();
+    return new CurveChart.Line(
+        label,
+        Subsets.spread(ascending, MAX_POINTS).stream().map(row -> point(row, metric)).toList());
   }
 
   private String series(Comparison.Row row) {

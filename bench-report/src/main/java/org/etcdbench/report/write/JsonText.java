@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
+import com.google.common.io.CharStreams;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
@@ -19,6 +20,7 @@ public final class JsonText {
       JsonMapper.builder()
           // JDKs before 19 print some doubles with extra digits; this writer never does
           .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
+          .disable(StreamWriteFeature.AUTO_CLOSE_TARGET, StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
           .build()
           .writer(printer());
 
@@ -26,7 +28,8 @@ public final class JsonText {
 
   /** Writes a value followed by a newline. */
   public static void write(JsonNode value, Appendable out) throws IOException {
-    out.append(WRITER.writeValueAsString(value)).append('\n');
+    WRITER.writeValue(CharStreams.asWriter(out), value);
+    out.append('\n');
   }
 
   /** Serializes maps, lists and scalars, with keys in alphabetical order. */

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -66,10 +64,11 @@ class ComparedCostsTest {
 
   @Test
   void jsonHasARatioForEachMeasuredCost() throws IOException {
-    ObjectNode json = new ObjectMapper().createObjectNode();
-    JsonFormat.write(
-        json, Comparison.by(ScenarioKey.MEMBERS, withCpuTime()), List.of(), new StringBuilder());
-    JsonNode ratios = json.at("/rows/1/ratio");
+    JsonNode ratios =
+        JsonFormat.rows(Comparison.by(ScenarioKey.MEMBERS, withCpuTime()))
+            .get(1)
+            .get()
+            .get("ratio");
 
     assertThat(ratios.at("/cpu/low").asDouble()).isCloseTo(7.0 / 3, within(0.01));
     assertThat(ratios.has("memory.resident")).isFalse();

@@ -150,7 +150,10 @@ class MeasuringJsonTest {
     Comparison comparison = Comparison.by(ScenarioKey.MEMBERS, sizes);
 
     String json =
-        text(out -> ComparisonJson.write(comparison, List.of(sizes), List.of(check), out));
+        text(
+            out ->
+                ComparisonJson.write(
+                    comparison, List.of(sizes), List.of(check), Integer.MAX_VALUE, out));
 
     new JsonContract("compare-predictions", "predict as JSON")
         .requireMetBy(new ObjectMapper().readTree(json).required("predictions").toString());

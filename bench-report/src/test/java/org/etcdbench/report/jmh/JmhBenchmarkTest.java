@@ -27,7 +27,7 @@ class JmhBenchmarkTest {
   @Test
   void takesRunsForForksAndClientsForThreads() {
     BenchResult result = ResultSamples.twoSizes();
-    JmhBenchmark range = JmhBenchmark.of(result).get(1);
+    JmhBenchmark range = benchmarks(result).get(1);
 
     assertThat(range.name()).isEqualTo("etcd.range");
     assertThat(range.threads()).isEqualTo(100);
@@ -52,8 +52,7 @@ class JmhBenchmarkTest {
     ResultSamples samples = new ResultSamples();
     Scenario phases = OpenSamples.phases();
     JmhBenchmark benchmark =
-        JmhBenchmark.of(samples.row(phases, new OpenSamples().runs(samples, phases, 2)).build())
-            .get(0);
+        benchmarks(samples.row(phases, new OpenSamples().runs(samples, phases, 2)).build()).get(0);
 
     assertThat(benchmark.threads()).isEqualTo(1);
     assertThat(benchmark.measurement()).isEqualTo(new JmhIterations(3, "single-shot"));
@@ -69,15 +68,14 @@ class JmhBenchmarkTest {
 
   @Test
   void leavesOutMetricsThatHaveNoValue() {
-    assertThat(JmhBenchmark.of(ResultSamples.twoSizes()).get(0).secondary().keySet())
+    assertThat(benchmarks(ResultSamples.twoSizes()).get(0).secondary().keySet())
         .contains("latency.p99", "service.p99", "errors")
         .doesNotContain("offered", "start_delay.p99.9", "generator.cpu");
   }
 
   @Test
   void hasLatencyInMicroseconds() {
-    JmhScore mean =
-        JmhBenchmark.of(ResultSamples.twoSizes()).get(0).secondary().get("latency.mean");
+    JmhScore mean = benchmarks(ResultSamples.twoSizes()).get(0).secondary().get("latency.mean");
 
     assertThat(mean.unit()).isEqualTo("us/op");
     assertThat(mean.pooled().mean()).isCloseTo(1600, within(100.0));
@@ -85,7 +83,7 @@ class JmhBenchmarkTest {
 
   @Test
   void givesAPutNoConsistency() {
-    assertThat(JmhBenchmark.of(ResultSamples.twoSizes()).get(0).params())
+    assertThat(benchmarks(ResultSamples.twoSizes()).get(0).params())
         .doesNotContainKey("consistency");
   }
 
@@ -97,9 +95,7 @@ class JmhBenchmarkTest {
             .row(ResultSamples.range(3, Consistency.LINEARIZABLE), 1, 5)
             .build();
 
-    assertThat(JmhBenchmark.of(result))
-        .extracting(JmhBenchmark::name)
-        .containsExactly("etcd.range");
+    assertThat(benchmarks(result)).extracting(JmhBenchmark::name).containsExactly("etcd.range");
   }
 
   @ParameterizedTest
@@ -164,7 +160,7 @@ class JmhBenchmarkTest {
   @Test
   void valuesOfParametersAreOneWord() {
     assertThat(Stream.of("two-sizes", "troubled", "drivers", "rates"))
-        .flatMap(sample -> JmhBenchmark.of(ReportFormatsTest.sample(sample)))
+        .flatMap(sample -> benchmarks(ReportFormatsTest.sample(sample)))
         .isNotEmpty()
         .allSatisfy(
             benchmark ->
@@ -182,20 +178,20 @@ class JmhBenchmarkTest {
     RunResult first = sliced(1, List.of(1.0, 2.0, 3.0, 4.0, 5.0));
     RunResult second = sliced(2, List.of(6.0, 7.0, 8.0, 9.0, 10.0));
 
-    List<JmhBenchmark> benchmarks =
-        JmhBenchmark.of(
-            new ResultSamples()
-                .row(timed, List.of(first, second))
-                .row(timed, List.of(first, sliced(2, List.of())))
-                .build());
+    BenchResult result =
+        new ResultSamples()
+            .row(timed, List.of(first, second))
+            .row(timed, List.of(first, sliced(2, List.of())))
+            .build();
+    List<JmhTable.Row> rows = JmhBenchmark.tableRows(result);
 
-    assertThat(benchmarks).extracting(one -> one.tableRow().count()).containsExactly(10L, 2L);
-    assertThat(benchmarks)
+    assertThat(rows).extracting(JmhTable.Row::count).containsExactly(10L, 2L);
+    assertThat(benchmarks(result))
         .extracting(JmhBenchmark::measurement)
         .containsExactly(new JmhIterations(5, "1200 ms"), new JmhIterations(1, "6 s"));
-    assertThat(benchmarks.get(0).tableRow().score()).isEqualTo(5.5);
+    assertThat(rows.get(0).score()).isEqualTo(5.5);
     // t(9, 0.9995) = 4.781, and the standard error of 1 to 10 is 0.9574
-    assertThat(benchmarks.get(0).tableRow().error()).isCloseTo(4.577, within(0.001));
+    assertThat(rows.get(0).error()).isCloseTo(4.577, within(0.001));
   }
 
   private static RunResult sliced(int run, List<Double> okPerSec) {
@@ -218,5 +214,9 @@ class JmhBenchmarkTest {
                     .with(IterationResult::generator, null)
                     .with(IterationResult::sliceOkPerSec, okPerSec)
                     .build()));
+  }
+
+  private static List<JmhBenchmark> benchmarks(BenchResult result) {
+    return JmhBenchmark.of(result.scenarios(), JmhJvm.of(result.environment()));
   }
 }

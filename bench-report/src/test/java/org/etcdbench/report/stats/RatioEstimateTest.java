@@ -179,4 +179,17 @@ class RatioEstimateTest {
     assertThat(estimate.size()).isEqualTo(BatchMeans.BATCHES);
     assertThat(estimate.ratio()).isCloseTo(2, within(0.02));
   }
+
+  @Test
+  void superiorityOfUnpairedFiguresCountsTiesAsHalf() {
+    double[] base = {3, 1, 2, 2};
+    double[] other = {2, 4, 0.5};
+
+    assertThat(RatioEstimate.ofFigures(RatioEstimate.Design.UNPAIRED, 1, base, other).superiority())
+        .isEqualTo(0.5);
+    assertThat(
+            RatioEstimate.ofFigures(RatioEstimate.Design.UNPAIRED, 1, base, new double[] {3, 3})
+                .superiority())
+        .isEqualTo(3.5 / 4);
+  }
 }

@@ -147,6 +147,7 @@ class AgreementTest {
           Comparison.by(Comparison.mostTelling(result), result),
           List.of(result),
           List.of(),
+          Integer.MAX_VALUE,
           compare);
       assertThat(JSON.readTree(compare.toString()).get("headline"))
           .isEqualTo(report.get("headline"));

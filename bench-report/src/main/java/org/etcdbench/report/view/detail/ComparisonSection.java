@@ -24,12 +24,16 @@ import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.Change;
 import org.etcdbench.report.util.ComparedFigures;
+import org.etcdbench.report.util.Subsets;
 import org.etcdbench.report.view.HeadlineChart;
 
 /** Shows every test's figures, and each change with its confidence interval. */
 public final class ComparisonSection {
   /** Changes below this percentage are considered negligible. */
   private static final int TOLERANCE_PCT = 5;
+
+  /** The rows of one chart. The table has the intervals of the others. */
+  private static final int MAX_CHARTED_TESTS = 200;
 
   private ComparisonSection() {}
 
@@ -157,10 +161,15 @@ public final class ComparisonSection {
     }
     List<Figure> figures = new ArrayList<>();
     charts.forEach(
-        (title, rows) ->
-            figures.add(
-                Figure.of(
-                    new IntervalChart(title, TOLERANCE_PCT, rows), "changes-" + figures.size())));
+        (title, rows) -> {
+          List<IntervalChart.Row> shown = Subsets.first(rows, MAX_CHARTED_TESTS);
+          String part =
+              shown.size() < rows.size() ? ", first " + Units.count(shown.size(), "test") : "";
+          figures.add(
+              Figure.of(
+                  new IntervalChart(title + part, TOLERANCE_PCT, shown),
+                  "changes-" + figures.size()));
+        });
     return figures.isEmpty() ? List.of() : List.of(new Block.Plots(figures));
   }
 

@@ -1,5 +1,6 @@
 package org.etcdbench.report.view.detail;
 
+import com.google.common.base.Suppliers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -8,14 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.doc.Block;
@@ -43,11 +43,13 @@ public final class FindingNotes {
 
   private final BenchResult result;
   private final RowWords words;
+  private final Supplier<ScopeNames> scopeNames;
   private final Map<Finding, List<ScenarioResult>> rowsByFinding = new LinkedHashMap<>();
 
   public FindingNotes(BenchResult result) {
     this.result = result;
     this.words = RowWords.of(result.scenarios(), Set.of());
+    this.scopeNames = Suppliers.memoize(() -> new ScopeNames(result.scenarios(), words));
     for (ScenarioResult row : result.scenarios()) {
       Stream.concat(row.verdict().findings().stream(), ofRuns(row).stream())
           .distinct()
@@ -105,8 +107,11 @@ public final class FindingNotes {
     if (first.invalidates()) {
       return rows(first).map(row -> nameWithRuns(row, first)).collect(Collectors.joining("; "));
     }
-    List<Scenario> affected =
-        similar.stream().flatMap(this::rows).map(ScenarioResult::scenario).distinct().toList();
+    Set<Scenario> affected =
+        similar.stream()
+            .flatMap(this::rows)
+            .map(ScenarioResult::scenario)
+            .collect(Collectors.toSet());
     boolean all = affected.size() == result.scenarios().size();
     if (similar.size() == 1) {
       return all ? "" : tests(affected);
@@ -119,27 +124,17 @@ public final class FindingNotes {
   }
 
   /** Names the affected tests, or the exceptions if there are fewer of those. */
-  private String tests(List<Scenario> affected) {
-    List<String> named = names(row -> affected.contains(row.scenario()));
-    List<String> exceptions = names(row -> !affected.contains(row.scenario()));
+  private String tests(Set<Scenario> affected) {
+    ScopeNames all = scopeNames.get();
+    List<String> named = all.of(affected);
+    // there are at least as many exceptions as tests without an affected row
+    if (all.tests() >= 2 * named.size()) {
+      return String.join("; ", named);
+    }
+    List<String> exceptions = all.except(affected);
     return exceptions.size() < named.size()
         ? "all tests except " + String.join("; ", exceptions)
         : String.join("; ", named);
-  }
-
-  /** A test that is selected at every cluster size is named once, without the size. */
-  private List<String> names(Predicate<ScenarioResult> selected) {
-    RowWords anySize = RowWords.of(result.scenarios(), Set.of(ScenarioKey.MEMBERS));
-    Set<String> incomplete =
-        result.scenarios().stream()
-            .filter(selected.negate())
-            .map(anySize::of)
-            .collect(Collectors.toSet());
-    return result.scenarios().stream()
-        .filter(selected)
-        .map(row -> incomplete.contains(anySize.of(row)) ? words.of(row) : anySize.of(row))
-        .distinct()
-        .toList();
   }
 
   private Stream<ScenarioResult> rows(Finding finding) {

@@ -128,6 +128,7 @@ public final class OmissionView {
 
   /** Whether any two tests of the result differ only in the key. */
   public static boolean compares(ScenarioKey key, BenchResult result) {
-    return !Comparison.by(key, result).shared().groups().isEmpty();
+    return Groups.differ(result.scenarios(), row -> row.key(key))
+        && !Comparison.by(key, result).shared().groups().isEmpty();
   }
 }

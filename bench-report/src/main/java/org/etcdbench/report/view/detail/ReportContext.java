@@ -1,8 +1,13 @@
 package org.etcdbench.report.view.detail;
 
+import com.google.common.collect.Sets;
+import java.lang.ref.SoftReference;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.ScenarioKey;
@@ -16,12 +21,22 @@ import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.TestRow;
 
-/**
- * The compared rows that the sections of a report are built from.
- *
- * @param groups the tests, in the comparison's order
- */
-public record ReportContext(Comparison comparison, Summary summary, List<Group> groups) {
+/** The compared rows that the sections of a report are built from. */
+public final class ReportContext {
+  /** The reports of a result are written one after another, and share this work. */
+  private static volatile SoftReference<Latest> latest = new SoftReference<>(null);
+
+  private record Latest(BenchResult result, ReportContext context) {}
+
+  private final Comparison comparison;
+  private final Summary summary;
+  private final List<Group> groups = new ArrayList<>();
+
+  /** Keyed by identity, because {@code equals} would compare all runs. */
+  private final IdentityHashMap<Row, TestRow> tests = new IdentityHashMap<>();
+
+  private final Set<Row> withOwnQuota = Sets.newIdentityHashSet();
+
   /**
    * The rows of one test, which differ only in the compared key.
    *
@@ -32,20 +47,51 @@ public record ReportContext(Comparison comparison, Summary summary, List<Group> 
    */
   public record Group(String label, String name, List<Row> rows, List<Pair> pairs) {}
 
+  private ReportContext(Comparison comparison, Summary summary) {
+    this.comparison = comparison;
+    this.summary = summary;
+    for (RowGroup group : RowGroup.of(comparison)) {
+      // the summary has a test for each group
+      TestRow test = summary.tests().get(groups.size());
+      groups.add(new Group(group.label(), name(test), group.rows(), group.pairs()));
+      group.rows().forEach(row -> tests.put(row, test));
+      if (test.partlyThrottled()) {
+        group.rows().stream()
+            .filter(row -> test.of(row.value()).filter(Figures::throttled).isPresent())
+            .forEach(withOwnQuota::add);
+      }
+    }
+  }
+
   /** Compares the rows of a result by its default key. */
+  @SuppressWarnings("ReferenceEquality") // equals() would compare all runs
   public static ReportContext of(BenchResult result) {
+    Latest known = latest.get();
+    if (known != null && known.result() == result) {
+      return known.context();
+    }
     Comparison comparison = DefaultComparison.of(result);
-    return of(comparison, Summary.of(result, comparison, result.profile().objectives()));
+    ReportContext context =
+        of(comparison, Summary.of(result, comparison, result.profile().objectives()));
+    latest = new SoftReference<>(new Latest(result, context));
+    return context;
   }
 
   public static ReportContext of(Comparison comparison, Summary summary) {
-    List<Group> groups = new ArrayList<>();
-    for (RowGroup group : RowGroup.of(comparison)) {
-      // the summary has a test for each group
-      String name = name(summary.tests().get(groups.size()));
-      groups.add(new Group(group.label(), name, group.rows(), group.pairs()));
-    }
-    return new ReportContext(comparison, summary, groups);
+    return new ReportContext(comparison, summary);
+  }
+
+  public Comparison comparison() {
+    return comparison;
+  }
+
+  public Summary summary() {
+    return summary;
+  }
+
+  /** The tests, in the comparison's order. */
+  public List<Group> groups() {
+    return Collections.unmodifiableList(groups);
   }
 
   /** Every table and chart below the first screen uses this name, so it spells out the marks. */
@@ -71,19 +117,13 @@ public record ReportContext(Comparison comparison, Summary summary, List<Group> 
   }
 
   /** The summary's test for a row of this report. */
-  @SuppressWarnings("ReferenceEquality") // equals() would compare all runs
   TestRow test(Row row) {
-    return IntStream.range(0, groups.size())
-        .filter(i -> groups.get(i).rows().stream().anyMatch(one -> one == row))
-        .mapToObj(summary.tests()::get)
-        .findFirst()
-        .orElseThrow();
+    return Objects.requireNonNull(tests.get(row));
   }
 
   /** Whether a CPU quota slowed this row, but not all rows of its test. */
   boolean hasOwnQuota(Row row) {
-    TestRow test = test(row);
-    return test.partlyThrottled() && test.of(row.value()).filter(Figures::throttled).isPresent();
+    return withOwnQuota.contains(row);
   }
 
   public Stream<Row> rows() {

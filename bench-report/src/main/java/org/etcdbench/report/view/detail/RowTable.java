@@ -1,8 +1,11 @@
 package org.etcdbench.report.view.detail;
 
+import com.google.common.base.Suppliers;
+import com.google.common.collect.ForwardingList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.report.doc.Block;
@@ -63,7 +66,16 @@ final class RowTable {
 
   /** Builds the table. Text formats omit the optional columns, and add each test's short label. */
   Block.Graphic build(String caption, String note) {
-    return new Block.Graphic(() -> table(caption, note, true), table(caption, note, false));
+    Supplier<List<Block>> text = Suppliers.memoize(() -> table(caption, note, false));
+    return new Block.Graphic(
+        () -> table(caption, note, true),
+        // a page never reads this list
+        new ForwardingList<>() {
+          @Override
+          protected List<Block> delegate() {
+            return text.get();
+          }
+        });
   }
 
   private List<Block> table(String caption, String note, boolean page) {

@@ -2,16 +2,19 @@ package org.etcdbench.report.view.detail;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.AnySize;
 import org.etcdbench.report.compare.ComparedKey;
+import org.etcdbench.report.util.Groups;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,10 +111,14 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
       keys.remove(context.key());
       keys.add(context.key());
     }
-    keys.removeIf(key -> !varies(context, key));
+    Set<ScenarioKey> varying =
+        Stream.of(ScenarioKey.values())
+            .filter(key -> varies(context, key))
+            .collect(Collectors.toSet());
+    keys.retainAll(varying);
     for (int i = 0; i < keys.size(); i++) {
       for (int j = i + 1; j < keys.size(); j++) {
-        List<Area> maps = new Cross(context, keys.get(i), keys.get(j)).maps();
+        List<Area> maps = new Cross(context, varying, keys.get(i), keys.get(j)).maps();
         if (!maps.isEmpty()) {
           return Optional.of(new Sweep(keys.get(i), keys.get(j), maps));
         }
@@ -127,11 +134,30 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
   }
 
   private static boolean varies(ReportContext context, ScenarioKey key) {
-    return context.rows().map(row -> AnySize.key(row.result(), key)).distinct().count() > 1;
+    return Groups.differ(context.rows().toList(), row -> AnySize.key(row.result(), key));
   }
 
   /** Arranges rows along two candidate axes. */
-  private record Cross(ReportContext context, ScenarioKey across, ScenarioKey down) {
+  private static final class Cross {
+    private final ReportContext context;
+    private final ScenarioKey across;
+    private final ScenarioKey down;
+
+    /** The other varying keys. Each combination of their values gets its own map. */
+    private final List<ScenarioKey> rest;
+
+    Cross(ReportContext context, Set<ScenarioKey> varying, ScenarioKey across, ScenarioKey down) {
+      this.context = context;
+      this.across = across;
+      this.down = down;
+      this.rest =
+          Stream.of(ScenarioKey.values())
+              .filter(key -> key != across && key != down)
+              .filter(key -> key != context.key() || !comparesAny(context))
+              .filter(key -> varying.contains(key) || key == ScenarioKey.OPERATION)
+              .filter(key -> key != ScenarioKey.CONNS || !connsGoWithClients())
+              .toList();
+    }
 
     List<Area> maps() {
       Map<String, List<Spot>> spots = new LinkedHashMap<>();
@@ -169,17 +195,8 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
       if (!step.isEmpty()) {
         words.add(step);
       }
-      rest().forEach(key -> spot.key(key).ifPresent(value -> words.add(words(key, value))));
+      rest.forEach(key -> spot.key(key).ifPresent(value -> words.add(words(key, value))));
       spots.computeIfAbsent(String.join(", ", words), name -> new ArrayList<>()).add(spot);
-    }
-
-    /** The other varying keys. Each combination of their values gets its own map. */
-    private Stream<ScenarioKey> rest() {
-      return Stream.of(ScenarioKey.values())
-          .filter(key -> key != across && key != down)
-          .filter(key -> key != context.key() || !comparesAny(context))
-          .filter(key -> varies(context, key) || key == ScenarioKey.OPERATION)
-          .filter(key -> key != ScenarioKey.CONNS || !connsGoWithClients());
     }
 
     /** Whether the client count is an axis and determines the connection count. */
@@ -209,9 +226,7 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
       if (!isCrossed(area, 2)) {
         return Optional.empty();
       }
-      Comparator<Spot> order =
-          Comparator.<Spot>comparingInt(spot -> place(area, spot, down))
-              .thenComparingInt(spot -> place(area, spot, across));
+      Comparator<Spot> order = byPlace(area, down).thenComparing(byPlace(area, across));
       Spot first = area.spots().stream().min(order).orElseThrow();
       Row base = first.row();
       List<Row> others =
@@ -231,8 +246,10 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
       return Optional.of(new Area(name, true, spots));
     }
 
-    private static int place(Area area, Spot spot, ScenarioKey key) {
-      return spot.key(key).map(value -> area.values(key).indexOf(value)).orElse(-1);
+    private static Comparator<Spot> byPlace(Area area, ScenarioKey key) {
+      Map<String, Integer> places = new HashMap<>();
+      area.values(key).forEach(value -> places.put(value, places.size()));
+      return Comparator.comparingInt(spot -> spot.key(key).map(places::get).orElse(-1));
     }
 
     private static String at(Row row, ScenarioKey key) {

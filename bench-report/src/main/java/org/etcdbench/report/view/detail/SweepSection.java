@@ -1,7 +1,9 @@
 package org.etcdbench.report.view.detail;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.etcdbench.core.scenario.ScenarioKey;
@@ -12,9 +14,13 @@ import org.etcdbench.report.doc.Block;
 import org.etcdbench.report.doc.Figure;
 import org.etcdbench.report.doc.Section;
 import org.etcdbench.report.summary.Change;
+import org.etcdbench.report.util.Subsets;
 
 /** Draws ratios over two keys that a result sweeps. */
 record SweepSection(Sweep sweep) {
+  /** More columns or rows cannot be read, and a sparse sweep would have mostly empty cells. */
+  private static final int MAX_STEPS = 50;
+
   static Optional<Section> of(ReportContext context) {
     return Sweep.of(context).map(sweep -> new SweepSection(sweep).section());
   }
@@ -30,8 +36,23 @@ record SweepSection(Sweep sweep) {
       figures.add(plot(latency, area, Pair::tail, false, figures.size()));
     }
     String intro =
-        "How performance changes with " + name(sweep.across()) + " and " + name(sweep.down()) + ".";
+        "How performance changes with "
+            + name(sweep.across())
+            + " and "
+            + name(sweep.down())
+            + "."
+            + selection();
     return new Section("sweep", "Parameter sweep", intro, List.of(new Block.Plots(figures)));
+  }
+
+  private String selection() {
+    boolean partial =
+        sweep.maps().stream()
+            .anyMatch(
+                area ->
+                    Math.max(area.values(sweep.across()).size(), area.values(sweep.down()).size())
+                        > MAX_STEPS);
+    return partial ? " An axis shows at most " + MAX_STEPS + " evenly chosen values." : "";
   }
 
   private static String name(ScenarioKey key) {
@@ -40,24 +61,24 @@ record SweepSection(Sweep sweep) {
 
   private Figure plot(
       String what, Sweep.Area area, Function<Pair, Change> of, boolean higherIsBetter, int number) {
-    List<String> columns = area.values(sweep.across());
+    Map<List<Optional<String>>, Sweep.Spot> spots = new HashMap<>();
+    for (Sweep.Spot spot : area.spots()) {
+      spots.putIfAbsent(List.of(spot.key(sweep.across()), spot.key(sweep.down())), spot);
+    }
+    List<String> columns = Subsets.spread(area.values(sweep.across()), MAX_STEPS);
     List<HeatMap.Row> rows = new ArrayList<>();
-    for (String row : area.values(sweep.down())) {
-      List<Cell> cells = columns.stream().map(column -> cell(area, column, row, of)).toList();
+    for (String row : Subsets.spread(area.values(sweep.down()), MAX_STEPS)) {
+      List<Cell> cells = new ArrayList<>();
+      for (String column : columns) {
+        Sweep.Spot spot = spots.get(List.of(Optional.of(column), Optional.of(row)));
+        cells.add(spot == null ? Cell.EMPTY : cell(spot, of));
+      }
       rows.add(new HeatMap.Row(row, cells));
     }
     String title = area.title(what);
     HeatMap chart =
         new HeatMap(title, name(sweep.across()), name(sweep.down()), higherIsBetter, columns, rows);
     return Figure.of(chart, "heat-" + number);
-  }
-
-  private Cell cell(Sweep.Area area, String column, String row, Function<Pair, Change> of) {
-    return area.spots().stream()
-        .filter(spot -> is(spot, sweep.across(), column) && is(spot, sweep.down(), row))
-        .findFirst()
-        .map(spot -> cell(spot, of))
-        .orElse(Cell.EMPTY);
   }
 
   private static Cell cell(Sweep.Spot spot, Function<Pair, Change> of) {
@@ -77,9 +98,5 @@ record SweepSection(Sweep sweep) {
       case UNCLEAR -> Standing.UNSURE;
       case PRELIMINARY, UNKNOWN -> Standing.TOO_FEW_RUNS;
     };
-  }
-
-  private static boolean is(Sweep.Spot spot, ScenarioKey key, String value) {
-    return spot.key(key).filter(value::equals).isPresent();
   }
 }
