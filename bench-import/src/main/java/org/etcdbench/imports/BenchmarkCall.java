@@ -1,5 +1,6 @@
 package org.etcdbench.imports;
 
+import com.google.common.base.CharMatcher;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,6 +30,11 @@ record BenchmarkCall(Subcommand subcommand, List<String> arguments, Map<String, 
   /** The limit on words before the program name, such as a prompt or kubectl exec. */
   private static final int MAX_WORDS_BEFORE = 60;
 
+  private static final CharMatcher DOUBLE_QUOTES = CharMatcher.anyOf("“”„");
+  private static final CharMatcher SINGLE_QUOTES = CharMatcher.anyOf("‘’");
+  private static final CharMatcher QUOTES = CharMatcher.anyOf("\"'");
+  private static final Pattern SEMICOLON = Pattern.compile(";(?=\\s|$)");
+  private static final Pattern AROUND_NAME = Pattern.compile("^-+|=.*");
   private static final Pattern TOOL = Pattern.compile("(?:.*/)?benchmark");
   private static final Pattern NEXT_COMMAND = Pattern.compile("[|>&;#].*|[12]>.*");
 
@@ -69,11 +75,11 @@ record BenchmarkCall(Subcommand subcommand, List<String> arguments, Map<String, 
   }
 
   private static Optional<BenchmarkCall> among(String line) {
-    String typed = line.replaceAll("[“”„]", "\"").replaceAll("[‘’]", "'");
+    String typed = SINGLE_QUOTES.replaceFrom(DOUBLE_QUOTES.replaceFrom(line, '"'), '\'');
     List<String> words =
-        WORD.matcher(DASH.matcher(typed).replaceAll("--").replaceAll(";(?=\\s|$)", " ;"))
+        WORD.matcher(SEMICOLON.matcher(DASH.matcher(typed).replaceAll("--")).replaceAll(" ;"))
             .results()
-            .map(word -> word.group().replaceAll("[\"']", ""))
+            .map(word -> QUOTES.removeFrom(word.group()))
             .toList();
     // notes often omit the program's name
     if (!words.isEmpty() && isKnownFlag(words.get(0))) {
@@ -94,7 +100,8 @@ record BenchmarkCall(Subcommand subcommand, List<String> arguments, Map<String, 
   }
 
   private static boolean isKnownFlag(String word) {
-    return FLAG.matcher(word).matches() && BenchmarkFlags.isKnown(word.replaceAll("^-+|=.*", ""));
+    return FLAG.matcher(word).matches()
+        && BenchmarkFlags.isKnown(AROUND_NAME.matcher(word).replaceAll(""));
   }
 
   private boolean identifiesTool() {
@@ -114,7 +121,7 @@ record BenchmarkCall(Subcommand subcommand, List<String> arguments, Map<String, 
         plain.add(words.get(i));
         continue;
       }
-      String[] parts = words.get(i).replaceFirst("^--?", "").split("=", 2);
+      String[] parts = words.get(i).substring(words.get(i).startsWith("--") ? 2 : 1).split("=", 2);
       boolean next =
           parts.length == 1
               && BenchmarkFlags.takesValue(parts[0], named.get())

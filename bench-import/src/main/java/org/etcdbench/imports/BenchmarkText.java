@@ -202,12 +202,14 @@ final class BenchmarkText {
     Matcher percentile = PERCENTILE.matcher(line);
     Matcher error = ERROR.matcher(line);
     if (seconds.matches()) {
+      notes.read(number);
       summaryWith(seconds.group(1), number)
           .second(seconds.group(1), new BigDecimal(seconds.group(2)));
     } else if (perSec.matches()) {
       notes.read(number);
       summaryWith(Summary.PER_SEC, number).perSec(new BigDecimal(perSec.group(1)));
     } else if (percentile.matches()) {
+      notes.read(number);
       require(number)
           .percentile(new BigDecimal(percentile.group(1)), new BigDecimal(percentile.group(2)));
     } else if (open != null && bucket.matches()) {

@@ -1,5 +1,6 @@
 package org.etcdbench.imports;
 
+import com.google.common.base.CharMatcher;
 import java.text.Normalizer;
 import java.util.Locale;
 import java.util.Optional;
@@ -24,6 +25,8 @@ final class CellText {
   private static final Pattern SUPERSCRIPT = Pattern.compile("<sup>\\s*([^<]*?)\\s*</sup>");
   private static final Pattern LINK = Pattern.compile("!?\\[([^\\]]*)\\]\\([^)]*\\)");
   private static final Pattern EMPHASIS = Pattern.compile("(\\*\\*|`|\\*)(?=\\S)(.+?)(?<=\\S)\\1");
+  private static final Pattern CAMEL_CASE = Pattern.compile("(?<=[a-z]{2})(?=[A-Z])");
+  private static final Pattern HEADING_MARKUP = Pattern.compile("[*`\"]|<br\\s*/?>|&nbsp;");
   private static final Pattern LOOSE_STAR = Pattern.compile("^\\*(?!\\*)|(?<!\\*)\\*$");
   private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"");
 
@@ -33,6 +36,10 @@ final class CellText {
 
   /** Superscripts, subscripts, circled digits and fractions, which also normalize to digits. */
   private static final Pattern OTHER_DIGITS = Pattern.compile("\\p{No}|\\^");
+
+  /** The characters of most cells. None of the patterns above matches a text of only these. */
+  private static final CharMatcher WITHOUT_MARKUP =
+      CharMatcher.inRange(' ', 'z').and(CharMatcher.noneOf("<&[+*`\"^"));
 
   private static final Set<String> EMPTY =
       Set.of(
@@ -71,6 +78,9 @@ final class CellText {
   }
 
   private static String plain(String cell) {
+    if (WITHOUT_MARKUP.matchesAllOf(cell)) {
+      return cell.strip();
+    }
     String raised = SUPERSCRIPT.matcher(IGNORED.matcher(cell).replaceAll(" ")).replaceAll("^$1");
     String linked = LINK.matcher(raised).replaceAll("$1").strip();
     String unquoted =
@@ -93,9 +103,9 @@ final class CellText {
 
   /** Returns a heading in lower case, without markup. */
   static String heading(String heading) {
-    String spaced = heading.replaceAll("(?<=[a-z]{2})(?=[A-Z])", " ");
+    String spaced = CAMEL_CASE.matcher(heading).replaceAll(" ");
     return Normalizer.normalize(
-            spaced.replaceAll("[*`\"]|<br\\s*/?>|&nbsp;", " "), Normalizer.Form.NFKC)
+            HEADING_MARKUP.matcher(spaced).replaceAll(" "), Normalizer.Form.NFKC)
         .toLowerCase(Locale.ROOT)
         .strip();
   }

@@ -32,6 +32,7 @@ final class CsvTables {
       List.of(',', ';', '\t', '|', '\uff0c', '\uff1b', BLANKS);
 
   private static final Pattern AROUND = Pattern.compile("(?m)^ +| +$");
+  private static final Pattern HASH = Pattern.compile("^#\\s*");
   private static final Pattern RULE = Pattern.compile("[=-]*");
   private static final Pattern NUMBER = Pattern.compile("[\\d.,]+");
 
@@ -82,7 +83,7 @@ final class CsvTables {
   /** Returns the cells of a header row, which some programs write as a comment. */
   private static List<String> headings(TextTable.Row row) {
     List<String> cells = new ArrayList<>(row.cells());
-    cells.set(0, cells.get(0).replaceFirst("^#\\s*", ""));
+    cells.set(0, HASH.matcher(cells.get(0)).replaceFirst(""));
     return cells;
   }
 

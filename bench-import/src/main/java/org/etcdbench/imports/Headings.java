@@ -1,5 +1,6 @@
 package org.etcdbench.imports;
 
+import com.google.common.base.CharMatcher;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,8 @@ final class Headings {
 
   /** Far more than any known heading; longer text could exhaust the stack of a pattern. */
   private static final int MAX_CHARS = 200;
+
+  private static final CharMatcher IN_NUMBERS = CharMatcher.anyOf("0123456789.,");
 
   private static final Map<String, Column> NAMES = new HashMap<>();
 
@@ -86,7 +89,8 @@ final class Headings {
 
   /** Returns a heading's column, or {@link Column.Plain#UNREAD} if it is unknown. */
   static Column of(String heading) {
-    if (heading.length() > MAX_CHARS) {
+    // every row of a table is tried as a header row
+    if (heading.length() > MAX_CHARS || IN_NUMBERS.matchesAllOf(heading)) {
       return Column.Plain.UNREAD;
     }
     String text = CellText.heading(heading);

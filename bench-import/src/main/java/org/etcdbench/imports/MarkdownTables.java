@@ -1,5 +1,6 @@
 package org.etcdbench.imports;
 
+import com.google.common.base.CharMatcher;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -17,6 +18,11 @@ final class MarkdownTables {
               + ")++[|+]?\\s*|\\s*[|+]"
               + DASHES
               + "[|+]\\s*");
+
+  /** Every rule has one of these, and looking for them spares converting each line. */
+  private static final CharMatcher IN_RULES =
+      CharMatcher.anyOf("|+").or(CharMatcher.inRange('\u2502', '\u2570'));
+
   private static final Pattern BAR = Pattern.compile("(?<!\\\\)\\|");
   private static final Pattern QUOTE = Pattern.compile("^\\s*(?:>\\s*)++|^\\s+(?=[|+])");
   private static final Pattern LINE_OF_BOX = Pattern.compile("[\u2500\u2501\u2550]");
@@ -34,6 +40,7 @@ final class MarkdownTables {
   /** Whether the line is a header row, that is, a row followed by a rule. */
   private static boolean begins(List<String> lines, int headings) {
     return headings + 1 < lines.size()
+        && IN_RULES.matchesAnyOf(lines.get(headings + 1))
         && isRule(plain(lines.get(headings + 1)))
         && isRow(plain(lines.get(headings)));
   }

@@ -31,6 +31,14 @@ record Numeral(String digits, int exponent, String unit) {
   /** Western or Indian digit grouping; S is a placeholder for the separator. */
   private static final String GROUPS = "\\d{1,3}(?:S\\d{2,3})*S\\d{3}";
 
+  private static final Pattern WITH_POINT = withSeparators("\\.", ",");
+  private static final Pattern WITH_COMMA = withSeparators(",", "\\.");
+
+  private static Pattern withSeparators(String decimal, String thousands) {
+    return Pattern.compile(
+        "(?:\\d*|" + GROUPS.replace("S", thousands) + ")(?:" + decimal + "\\d*)?");
+  }
+
   /** The decimal separator that the digits imply. */
   enum Form {
     /** No separator. */
@@ -86,17 +94,14 @@ record Numeral(String digits, int exponent, String unit) {
    * @throws IllegalArgumentException if a separator is misplaced
    */
   BigDecimal value(char decimal) {
-    String other = decimal == '.' ? "," : "\\.";
-    String sign = decimal == '.' ? "\\." : ",";
-    String form = "(?:\\d*|" + GROUPS.replace("S", other) + ")(?:" + sign + "\\d*)?";
-    if (!digits.matches(form)) {
+    if (!(decimal == '.' ? WITH_POINT : WITH_COMMA).matcher(digits).matches()) {
       throw new IllegalArgumentException(
           "must be a number with valid decimal and thousands separators, like 31.9 or 10,000, got:"
               + " '"
               + digits
               + "'");
     }
-    String plain = digits.replaceAll(other, "").replace(decimal, '.');
+    String plain = digits.replace(decimal == '.' ? "," : ".", "").replace(decimal, '.');
     return new BigDecimal(plain.endsWith(".") ? plain + "0" : plain).scaleByPowerOfTen(exponent);
   }
 }

@@ -31,6 +31,7 @@ final class Synonyms {
       "(?:etcd )?(?:cluster )?(?:members?|nodes?|servers?|endpoints?|peers?|instances?|replicas?)";
   private static final String NODES = " ?(?:的)?(?:节点|成员|服务器|实例|副本)?";
 
+  private static final Pattern PER_SECOND = Pattern.compile("(?<=s)/s$");
   private static final Pattern BETWEEN_WORDS = Pattern.compile("[\\s_-]+");
 
   private static final List<Word<Operation>> OPERATIONS =
@@ -139,7 +140,7 @@ final class Synonyms {
   /** Splits text such as {@code 写 (put)} into terms, unless it is a single known term. */
   private static List<String> parts(String text) {
     // the s of a rate such as reads/s does not stand for serializable
-    String lower = lower(text).replaceFirst("(?<=s)/s$", "");
+    String lower = PER_SECOND.matcher(lower(text)).replaceFirst("");
     if (meaning(OPERATIONS, lower).isPresent() || meaning(CONSISTENCIES, lower).isPresent()) {
       return List.of(lower);
     }

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.etcdbench.core.util.Units;
+import org.etcdbench.report.util.Groups;
 
 /**
  * Distinguishes rows of tables that have equal keys, by their remarks, etcd versions, commands,
@@ -71,6 +72,9 @@ final class TableVariants {
       Function<RowDraft, Map<K, String>> property,
       Function<Map.Entry<K, String>, String> words,
       String noun) {
+    if (!Groups.differ(rows, property)) {
+      return;
+    }
     Set<K> differing = new HashSet<>();
     Set<String> tables = new HashSet<>();
     for (List<RowDraft> alike : OutputVariants.groups(rows, RowDraft::identity)) {

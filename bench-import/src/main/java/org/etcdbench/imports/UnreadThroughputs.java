@@ -5,10 +5,11 @@ import com.google.common.base.Splitter;
 import com.google.common.primitives.Doubles;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.scenario.ScenarioKey;
@@ -59,7 +60,7 @@ final class UnreadThroughputs {
   private final Notes notes;
 
   /** Titles and prose often repeat a row's throughput, or state its rate. */
-  private final double[] imported;
+  private final NavigableSet<Double> imported;
 
   private UnreadThroughputs(List<String> lines, List<RowDraft> rows, Notes notes) {
     this.lines = lines;
@@ -72,8 +73,7 @@ final class UnreadThroughputs {
                         row.figures().perSec(),
                         row.scenario().get(ScenarioKey.RATE).map(Doubles::tryParse)))
             .flatMap(Optional::stream)
-            .mapToDouble(Double::doubleValue)
-            .toArray();
+            .collect(Collectors.toCollection(TreeSet::new));
   }
 
   static void warn(String file, List<String> lines, List<RowDraft> rows, Notes notes) {
@@ -137,7 +137,8 @@ final class UnreadThroughputs {
   private boolean isImported(BigDecimal stated) {
     double value = stated.doubleValue();
     double rounding = stated.ulp().doubleValue() / 2;
-    return DoubleStream.of(imported).anyMatch(perSec -> Math.abs(perSec - value) <= rounding);
+    return Stream.of(imported.floor(value), imported.ceiling(value))
+        .anyMatch(perSec -> perSec != null && Math.abs(perSec - value) <= rounding);
   }
 
   private static Optional<BigDecimal> value(Numeral numeral, char decimal) {
