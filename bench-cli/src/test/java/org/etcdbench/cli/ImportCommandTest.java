@@ -270,4 +270,30 @@ class ImportCommandTest {
       }
     }
   }
+
+  @Test
+  void onlyALongImportReportsItsSteps() throws IOException {
+    String table = Files.readString(TABLE);
+
+    assertThat(imports(file(table)).endsWith(ExitCode.OK).err()).doesNotContain("# Reading");
+    assertThat(
+            imports(file(table + (" ".repeat(1000) + "\n").repeat(100)))
+                .endsWith(ExitCode.OK)
+                .err()
+                .lines())
+        .startsWith(
+            "# Reading 1 file", "# Summarizing 14 tests", "# Saving the result and its reports");
+  }
+
+  @Test
+  void anInterruptedImportLeavesNothing() {
+    Thread.currentThread().interrupt();
+    try {
+      imports(TABLE).endsWith(ExitCode.INTERRUPTED);
+    } finally {
+      Thread.interrupted();
+    }
+
+    assertThat(results()).isEmptyDirectory();
+  }
 }

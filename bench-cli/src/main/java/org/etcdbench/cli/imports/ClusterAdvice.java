@@ -7,12 +7,12 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.diagnose.report.NextStep;
-import org.etcdbench.report.compare.DefaultComparison;
 import org.etcdbench.report.doc.Block;
 import org.etcdbench.report.doc.Document;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.quorum.Explanation;
+import org.etcdbench.report.view.detail.ReportContext;
 
 /** Leads from an imported loss to a measurement of the user's own cluster. */
 final class ClusterAdvice {
@@ -20,7 +20,7 @@ final class ClusterAdvice {
 
   /** Empty unless writes became slower than the member count can explain. */
   static Optional<Document> of(BenchResult imported, String program) {
-    if (Explanation.of(DefaultComparison.of(imported)).doubts().isEmpty()) {
+    if (Explanation.of(ReportContext.of(imported).comparison()).doubts().isEmpty()) {
       return Optional.empty();
     }
     NextStep step = NextStep.predict(program, Optional.empty(), lightWriteMs(imported));

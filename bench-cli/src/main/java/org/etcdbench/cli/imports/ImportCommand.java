@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.Invocations;
+import org.etcdbench.cli.console.Steps;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
@@ -24,7 +26,7 @@ import org.etcdbench.cli.options.ResultFolder;
 import org.etcdbench.cli.results.SizeAdvice;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Invocation.Argument;
-import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.result.store.StagedResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.text.NoTextException;
 import org.etcdbench.core.text.TextFile;
@@ -41,6 +43,7 @@ import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.util.ImportedVariant;
 import org.etcdbench.report.view.detail.OmissionView;
+import org.etcdbench.report.view.detail.ReportContext;
 import org.etcdbench.runner.ResultFiles;
 import org.etcdbench.runner.ToolBuild;
 import org.jspecify.annotations.Nullable;
@@ -116,27 +119,36 @@ public final class ImportCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
     GivenKeys given = Options.read("-p", () -> GivenKeys.parse(settings));
     Importer plain = new Importer(given, format());
-    List<ImportedFile> imported =
-        read(Options.read(MeaningsAdvice.OPTION, () -> plain.withMeanings(meanings)));
-    surroundings.leftovers().mayBe("an incomplete result may be left in " + folder.path());
-    try (ResultStore store = ResultStore.create(folder.path(), surroundings.time().now(), name())) {
-      return keep(
-          ImportedResult.of(
-                  store.id(),
-                  surroundings.time().now(),
-                  ToolBuild.versionWithCommit(),
-                  imported,
-                  settings,
-                  given)
-              .withInvocation(Invocations.of(spec)),
-          imported,
-          store);
+    Importer importer = Options.read(MeaningsAdvice.OPTION, () -> plain.withMeanings(meanings));
+    Steps steps =
+        new Steps(spec, CommandOutput.display(spec, surroundings.screen()), surroundings.time());
+    try (ImportProgress progress = new ImportProgress(steps)) {
+      List<ImportedFile> imported = read(importer, progress);
+      surroundings
+          .leftovers()
+          .mayBe("a hidden directory *.partial may be left in " + folder.path());
+      try (StagedResult staged =
+          StagedResult.create(folder.path(), surroundings.time().now(), name())) {
+        return Abandonable.call(
+            () -> keep(result(staged, imported, given), imported, staged, progress));
+      }
     } catch (IOException e) {
       throw new FailedException(ResultFiles.notSaved(e), e);
     }
+  }
+
+  private BenchResult result(StagedResult staged, List<ImportedFile> imported, GivenKeys given) {
+    return ImportedResult.of(
+            staged.store().id(),
+            surroundings.time().now(),
+            ToolBuild.versionWithCommit(),
+            imported,
+            settings,
+            given)
+        .withInvocation(Invocations.of(spec));
   }
 
   private @Nullable ImportFormat format() {
@@ -144,11 +156,13 @@ public final class ImportCommand implements Callable<Integer> {
     return label == null ? null : Options.read("--from", () -> ImportFormat.parse(label));
   }
 
-  private List<ImportedFile> read(Importer importer) {
+  private List<ImportedFile> read(Importer importer, ImportProgress progress) {
+    List<Map.Entry<String, String>> texts =
+        files.stream().map(file -> Map.entry(file.toString(), text(file))).toList();
+    progress.reading(
+        texts.size(), texts.stream().mapToLong(file -> file.getValue().length()).sum());
     try {
-      List<ImportedFile> imported =
-          importer.read(
-              files.stream().map(file -> Map.entry(file.toString(), text(file))).toList());
+      List<ImportedFile> imported = importer.read(texts);
       ImportedResult.requireDistinctRows(imported);
       return imported;
     } catch (ImportException e) {
@@ -230,39 +244,52 @@ public final class ImportCommand implements Callable<Integer> {
     out.flush();
   }
 
-  private int keep(BenchResult result, List<ImportedFile> imported, ResultStore store)
+  private void printNextSteps(BenchResult result, Path directory, SummaryOutput output) {
+    if (hasVariantsToCompare(result)) {
+      printVariantsCommand(directory);
+    }
+    PrintWriter out = spec.commandLine().getOut();
+    ClusterAdvice.of(result, surroundings.screen().program())
+        .ifPresent(
+            advice -> {
+              out.println();
+              output.print(advice);
+            });
+    SizeAdvice.afterImport(result, directory, surroundings.screen().program())
+        .forEach(out::println);
+    out.flush();
+  }
+
+  private int keep(
+      BenchResult result, List<ImportedFile> imported, StagedResult staged, ImportProgress progress)
       throws IOException {
-    Summary summary = Summary.of(result);
-    SummaryOutput output = new SummaryOutput(surroundings.screen(), spec.commandLine().getOut());
+    Path directory = staged.directory();
+    progress.summarizing(result.scenarios().size());
+    Summary summary = ReportContext.of(result).summary();
+    progress.pause();
+    PrintWriter out = spec.commandLine().getOut();
+    SummaryOutput output = new SummaryOutput(surroundings.screen(), out);
     if (json.asked()) {
-      KeptResultJson.write(result, store.directory().toString(), spec.commandLine().getOut());
+      KeptResultJson.write(result, directory.toString(), out);
     } else if (detail.full()) {
-      ReportFormats.byName("text").write(result, spec.commandLine().getOut());
+      ReportFormats.byName("text").write(result, out);
     } else {
       output.print(summary);
     }
+    out.flush();
+    progress.saving();
     PrintWriter err = spec.commandLine().getErr();
     List<String> errors =
-        ResultFiles.write(result, store, line -> err.println("# WARNING: " + line));
+        ResultFiles.write(result, staged.store(), line -> err.println("# WARNING: " + line));
+    staged.publish();
+    progress.pause();
     errors.forEach(err::println);
     if (!detail.full() && !json.asked()) {
-      output.printPlaces(summary, store.directory());
-      if (hasVariantsToCompare(result)) {
-        printVariantsCommand(store.directory());
-      }
-      PrintWriter out = spec.commandLine().getOut();
-      ClusterAdvice.of(result, surroundings.screen().program())
-          .ifPresent(
-              advice -> {
-                out.println();
-                output.print(advice);
-              });
-      SizeAdvice.afterImport(result, store.directory(), surroundings.screen().program())
-          .forEach(out::println);
-      out.flush();
+      output.printPlaces(summary, directory);
+      printNextSteps(result, directory, output);
     }
     printReading(imported);
-    err.println("# Result: " + store.directory());
+    err.println("# Result: " + directory);
     long usable = ImportedResult.usable(result);
     int all = result.scenarios().size();
     if (usable < all) {

@@ -83,7 +83,7 @@ public final class AtomicFile {
   }
 
   /** Makes the move itself survive a power cut, where the platform can sync a directory. */
-  private static void syncDirectory(Path directory) {
+  static void syncDirectory(Path directory) {
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       channel.force(true);
     } catch (IOException e) {

@@ -62,7 +62,7 @@ public final class ResultStore implements Closeable {
   private @Nullable SeriesLog series;
   private boolean ended;
 
-  private ResultStore(Path directory, Instant startedAt) {
+  ResultStore(Path directory, Instant startedAt) {
     this.directory = directory;
     this.startedAt = startedAt;
   }
@@ -77,6 +77,18 @@ public final class ResultStore implements Closeable {
    */
   public static ResultStore create(Path resultsRoot, Instant startedAt, String profileName)
       throws IOException {
+    return new ResultStore(
+        claim(resultsRoot, startedAt, profileName, ResultStore::createDirectory), startedAt);
+  }
+
+  /** Reserves a result's directory, and returns false if it is taken. */
+  interface Claim {
+    boolean take(Path directory) throws IOException;
+  }
+
+  /** Returns the first directory for such a result that is not taken. */
+  static Path claim(Path resultsRoot, Instant startedAt, String profileName, Claim claim)
+      throws IOException {
     checkArgument(!profileName.isEmpty(), "profileName must not be empty");
     try {
       Files.createDirectories(resultsRoot);
@@ -85,10 +97,10 @@ public final class ResultStore implements Closeable {
     }
     String name = id(startedAt, profileName);
     Path directory = resultsRoot.resolve(name);
-    for (int next = 2; !createDirectory(directory); next++) {
+    for (int next = 2; !claim.take(directory); next++) {
       directory = resultsRoot.resolve(name + "-" + next);
     }
-    return new ResultStore(directory, startedAt);
+    return directory;
   }
 
   /** Returns the result ID, without the suffix that {@link #create} may add for uniqueness. */
@@ -99,7 +111,7 @@ public final class ResultStore implements Closeable {
         + legal.substring(0, Math.min(MAX_PROFILE_NAME_LENGTH, legal.length()));
   }
 
-  private static boolean createDirectory(Path directory) throws IOException {
+  static boolean createDirectory(Path directory) throws IOException {
     try {
       Files.createDirectory(directory);
       return true;
