@@ -1,5 +1,6 @@
 package org.etcdbench.core.result;
 
+import java.util.List;
 import java.util.function.DoubleToLongFunction;
 import org.etcdbench.core.result.histogram.Histograms;
 import org.etcdbench.core.util.Require;
@@ -28,22 +29,28 @@ public record LatencySummary(
 
   /** Summarizes a distribution. */
   public static LatencySummary of(Latency latency) {
-    boolean empty = latency.count() == 0;
-    DoubleToLongFunction percentilesNs = Histograms.percentilesNs(latency.histogram());
-    return new LatencySummary(
-        latency.count(),
-        latency.sumNs(),
-        latency.maxNs(),
-        empty ? null : quantileNs(percentilesNs, latency, 50),
-        empty ? null : quantileNs(percentilesNs, latency, 90),
-        empty ? null : quantileNs(percentilesNs, latency, 99),
-        empty ? null : quantileNs(percentilesNs, latency, 99.9));
+    return of(List.of(latency));
   }
 
-  /** Caps the histogram's answer, a bucket's upper bound, at the true maximum. */
-  private static Long quantileNs(
-      DoubleToLongFunction percentilesNs, Latency latency, double percent) {
-    return Math.min(percentilesNs.applyAsLong(percent), latency.maxNs());
+  /** Summarizes several distributions as one, without encoding their merged histogram. */
+  static LatencySummary of(List<Latency> parts) {
+    long count = parts.stream().mapToLong(Latency::count).sum();
+    long sumNs = parts.stream().mapToLong(Latency::sumNs).sum();
+    long maxNs = parts.stream().mapToLong(Latency::maxNs).max().orElse(0);
+    DoubleToLongFunction percentilesNs =
+        Histograms.percentilesNs(parts.stream().map(Latency::histogram).toList());
+    if (count == 0) {
+      return new LatencySummary(0, sumNs, maxNs, null, null, null, null);
+    }
+    // The histogram returns a bucket's upper bound, which may exceed the maximum.
+    return new LatencySummary(
+        count,
+        sumNs,
+        maxNs,
+        Math.min(percentilesNs.applyAsLong(50), maxNs),
+        Math.min(percentilesNs.applyAsLong(90), maxNs),
+        Math.min(percentilesNs.applyAsLong(99), maxNs),
+        Math.min(percentilesNs.applyAsLong(99.9), maxNs));
   }
 
   /** The mean in nanoseconds; NaN if there are no values. */

@@ -22,6 +22,8 @@ public final class MemberCosts {
   /** Covers a build that is half as fast, with a warm-up that is longer than the measurement. */
   private static final double MAX_EXTRAPOLATION = 2;
 
+  private static final String REVISION_METRIC = "etcd_debugging_mvcc_current_revision";
+
   private static final String FIRST_REVISION = "revision.first";
   private static final String LAST_REVISION = "revision.last";
 
@@ -52,6 +54,13 @@ public final class MemberCosts {
     return new MemberCosts(NAMES.stream().mapToDouble(figure).toArray());
   }
 
+  /** Whether the figures depend on the member's metric with this key. */
+  public static boolean needs(String key) {
+    int labels = key.indexOf('{');
+    String name = labels < 0 ? key : key.substring(0, labels);
+    return MemberCost.METRICS.contains(name) || name.equals(REVISION_METRIC);
+  }
+
   /** The costs in one run. */
   public static MemberCosts of(RunResult run) {
     List<MemberMetrics> members = run.observations().map(Observations::members).orElse(List.of());
@@ -61,7 +70,7 @@ public final class MemberCosts {
       cost.peak(members).ifPresent(peak -> known.put(growth(cost), peak.max() - peak.first()));
     }
     members.stream()
-        .flatMap(member -> member.gauge("etcd_debugging_mvcc_current_revision").stream())
+        .flatMap(member -> member.gauge(REVISION_METRIC).stream())
         .findFirst()
         .ifPresent(
             revision -> {

@@ -169,7 +169,7 @@ public record ScenarioResult(
     return delays.isEmpty() ? Optional.empty() : Optional.of(Latency.merge(delays));
   }
 
-  private Stream<OutcomeResult> okOutcomes() {
+  Stream<OutcomeResult> okOutcomes() {
     return measuredRuns().stream()
         .flatMap(run -> run.measured().stream())
         .flatMap(iteration -> iteration.outcomes().stream())

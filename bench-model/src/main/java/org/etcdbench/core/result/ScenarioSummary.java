@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * @param requests measured requests, including errors
  * @param latency response time of successful requests
  * @param service their service time; null in older results
- * @param startDelay their start delay; null if not recorded
  * @param memberCosts the means over the runs; null if no cost is known
  */
 public record ScenarioSummary(
@@ -22,7 +21,6 @@ public record ScenarioSummary(
     long errors,
     LatencySummary latency,
     @Nullable LatencySummary service,
-    @Nullable LatencySummary startDelay,
     Verdict verdict,
     @Nullable MemberCosts memberCosts) {
 
@@ -45,9 +43,8 @@ public record ScenarioSummary(
         Double.isNaN(perSec) ? null : perSec,
         row.requests(),
         row.errors(),
-        LatencySummary.of(row.ok()),
-        LatencySummary.of(row.okService()),
-        row.okStartDelay().map(LatencySummary::of).orElse(null),
+        LatencySummary.of(row.okOutcomes().map(OutcomeResult::response).toList()),
+        LatencySummary.of(row.okOutcomes().map(OutcomeResult::service).toList()),
         row.verdict(),
         MemberCosts.of(row));
   }

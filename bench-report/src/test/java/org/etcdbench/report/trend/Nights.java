@@ -94,7 +94,6 @@ public final class Nights {
         0,
         latency,
         latency,
-        null,
         new Verdict(List.of(findings)),
         null);
   }

@@ -128,6 +128,9 @@ public final class Histograms {
 
   /** The percentiles of the merged histograms. */
   public static DoubleToLongFunction percentilesNs(List<String> parts) {
+    if (parts.size() == 1) {
+      return percentilesNs(parts.get(0));
+    }
     Optional<BucketCounts> sum = sum(parts);
     return sum.isPresent() ? sum.get()::percentileNs : decodedSum(parts)::getValueAtPercentile;
   }

@@ -55,14 +55,6 @@ final class RunJson {
       JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS);
   static final JsonMapper MAPPER = mapper().build();
 
-  /** For {@link #readCurrentFormat}, which leaves it to {@link #MAPPER} to describe errors. */
-  static final JsonMapper FAST =
-      mapper()
-          .addModule(
-              new SimpleModule("fast").addDeserializer(MetricReading.class, new FastMetricReader()))
-          .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
-          .build();
-
   private static final JsonFactory SKIMMER = new JsonFactory();
 
   /** Reads a value in the middle of a document. */
@@ -132,7 +124,7 @@ final class RunJson {
 
   /** Makes Jackson inspect the records of a result, which it otherwise does while reading one. */
   static void prepare() {
-    var unused = FAST.readerFor(BenchResult.class);
+    var unused = MAPPER.readerFor(BenchResult.class);
   }
 
   /** Like {@link #prepare}, for writing a result and reading its summary back. */
@@ -146,8 +138,8 @@ final class RunJson {
     if (!FastRunJsonReader.supports(content.file())) {
       return Optional.empty();
     }
-    try (Reader text = content.text()) {
-      return Optional.of(FAST.readValue(text, BenchResult.class));
+    try (InputStream bytes = content.bytes()) {
+      return Optional.of(MAPPER.readValue(bytes, BenchResult.class));
     } catch (JsonProcessingException e) {
       return Optional.empty();
     }
@@ -279,6 +271,13 @@ final class RunJson {
   }
 
   private static JsonMapper.Builder mapper() {
+    return unchecked()
+        .addModule(new SimpleModule("checks").setDeserializerModifier(new LatencyCheck()))
+        .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
+  }
+
+  /** The mapping without its two slowest checks: those of histograms, and for duplicate fields. */
+  static JsonMapper.Builder unchecked() {
     SimpleModule module = new SimpleModule("run.json");
     StringMapping.add(module, Instant.class, Instant::toString, Instant::parse);
     StringMapping.add(module, Duration.class, Durations::format, Durations::parse);
@@ -294,7 +293,6 @@ final class RunJson {
     SealedTypeMapping.add(module, Rate.class, "phases", Rate.Phases.class, Rate.Constant.class);
     module.addDeserializer(MemberCosts.class, new CostsReader());
     module.setSerializerModifier(new DerivedValues());
-    module.setDeserializerModifier(new LatencyCheck());
     return JsonMapper.builder()
         .addModule(module)
         .annotationIntrospector(
@@ -308,7 +306,7 @@ final class RunJson {
         .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
         .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
         .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
-        .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+        .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
         .defaultSetterInfo(JsonSetter.Value.forValueNulls(Nulls.FAIL, Nulls.FAIL));
   }
 

@@ -43,7 +43,7 @@ public final class Summaries {
   public static final String FILE = "summary.cache";
 
   /** The cache format version. Increment it when a summary gains a field. */
-  private static final int VERSION = 9;
+  private static final int VERSION = 10;
 
   private static final int LATENCY_BYTES = 7 * Long.BYTES;
 
@@ -73,7 +73,7 @@ public final class Summaries {
 
   private final boolean allTimes;
 
-  /** Creates a loader for response times, service times and start delays. */
+  /** Creates a loader for response times and service times. */
   public Summaries() {
     this(true);
   }
@@ -82,7 +82,7 @@ public final class Summaries {
     this.allTimes = allTimes;
   }
 
-  /** Creates a loader for response times only, which halves memory use. */
+  /** Creates a loader for response times only, which needs less memory. */
   public static Summaries ofResponseTimes() {
     return new Summaries(false);
   }
@@ -97,15 +97,21 @@ public final class Summaries {
     if (cached.isPresent()) {
       return cached.get();
     }
-    Optional<ResultSummary> skimmed =
-        FastRunJsonReader.skimSummary(directory.resolve(ResultStore.RUN_JSON));
-    ResultSummary summary =
-        skimmed.isPresent() ? skimmed.get() : ResultStore.loadSummary(directory);
+    Optional<ResultSummary> side = RunFigures.ofSide(directory.resolve(ResultStore.RUN_JSON));
+    ResultSummary summary = side.isPresent() ? side.get() : withoutRuns(directory);
     if (summary.status() == Status.PARTIAL) {
       return summary;
     }
-    ResultSummary full = summary.isSide() ? fromRuns(directory) : withCosts(directory, summary);
-    return decode(ByteBuffer.wrap(writeCache(directory, full)));
+    if (side.isEmpty()) {
+      summary = summary.isSide() ? fromRuns(directory) : withCosts(directory, summary);
+    }
+    return decode(ByteBuffer.wrap(writeCache(directory, summary)));
+  }
+
+  private static ResultSummary withoutRuns(Path directory) throws IOException {
+    Optional<ResultSummary> skimmed =
+        FastRunJsonReader.skimSummary(directory.resolve(ResultStore.RUN_JSON));
+    return skimmed.isPresent() ? skimmed.get() : ResultStore.loadSummary(directory);
   }
 
   /** A whole result needs much memory, so only one is loaded at a time. */
@@ -210,7 +216,6 @@ public final class Summaries {
     out.writeLong(row.errors());
     putLatency(out, row.latency());
     putLatency(out, row.service());
-    putLatency(out, row.startDelay());
     putCosts(out, row.memberCosts());
   }
 
@@ -276,7 +281,6 @@ public final class Summaries {
         in.getLong(),
         in.getLong(),
         Objects.requireNonNull(latency(in, true)),
-        latency(in, allTimes),
         latency(in, allTimes),
         verdict,
         in.get() == 0 ? null : MemberCosts.from(name -> in.getDouble()));

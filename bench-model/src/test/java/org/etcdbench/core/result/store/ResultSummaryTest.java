@@ -89,7 +89,6 @@ class ResultSummaryTest {
             service ->
                 assertThat(service.percentile99Ns())
                     .isEqualTo(Double.valueOf(whole.okService().percentileNs(99))));
-    assertThat(summary.startDelay() != null).isEqualTo(whole.okStartDelay().isPresent());
   }
 
   @ParameterizedTest
