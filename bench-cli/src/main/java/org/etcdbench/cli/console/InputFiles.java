@@ -1,5 +1,7 @@
 package org.etcdbench.cli.console;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -7,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -75,13 +76,15 @@ public record InputFiles(List<Path> paths) {
   /** Reads each input once, as a stream unless {@code byPath} takes it. */
   public <E extends Exception> void readEach(
       CommandSpec command, Screen screen, Reader<E> reader, PathReader<E> byPath) throws E {
+    Multiset<String> fileNames = HashMultiset.create();
+    paths.stream().distinct().forEach(file -> fileNames.add(String.valueOf(file.getFileName())));
     Set<Path> seen = new HashSet<>();
     for (Path file : paths) {
       try {
         if (!seen.add(identity(file))) {
           continue;
         }
-        if (!file.equals(STDIN) && byPath.read(name(file), file)) {
+        if (!file.equals(STDIN) && byPath.read(name(file, fileNames), file)) {
           continue;
         }
         if (file.equals(STDIN)) {
@@ -94,7 +97,7 @@ public record InputFiles(List<Path> paths) {
         }
         // Files.newInputStream seeks, which fails on the pipe of a process substitution
         try (InputStream in = new FileInputStream(file.toFile())) {
-          reader.read(name(file), in);
+          reader.read(name(file, fileNames), in);
         }
       } catch (IOException e) {
         throw new UsageException(file + ": cannot be read: " + e.getMessage());
@@ -103,13 +106,8 @@ public record InputFiles(List<Path> paths) {
   }
 
   /** The file's name, or its path if it is a pipe or another input has the same name. */
-  private String name(Path file) {
-    boolean unique =
-        paths.stream()
-                .distinct()
-                .filter(other -> Objects.equals(other.getFileName(), file.getFileName()))
-                .count()
-            == 1;
+  private static String name(Path file, Multiset<String> fileNames) {
+    boolean unique = fileNames.count(String.valueOf(file.getFileName())) == 1;
     boolean stored = Files.isRegularFile(file) || (isDirectory(file) && file.getFileName() != null);
     return String.valueOf(unique && stored ? file.getFileName() : file);
   }
