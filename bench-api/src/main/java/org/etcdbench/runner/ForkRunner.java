@@ -2,15 +2,16 @@ package org.etcdbench.runner;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.core.plan.Plan;
@@ -27,9 +28,12 @@ import org.etcdbench.core.time.Time;
  * @param command restarts this program with the same arguments
  */
 record ForkRunner(
-    Plan plan, ResultStore store, Time time, List<String> command, Consumer<String> progress) {
+    Plan plan, ResultStore store, Time time, List<String> command, RunnerListener listener) {
   /** The time that a terminated child has to save its result and stop its members. */
   private static final long END_SECONDS = 60;
+
+  /** The time for passing on the last output of a child that has ended. */
+  private static final long RELAY_SECONDS = 1;
 
   /** The exit code of a process that ended after SIGINT or SIGTERM. */
   private static final int INTERRUPTED = 130;
@@ -47,7 +51,7 @@ record ForkRunner(
     String failure = null;
     try {
       for (int fork = 1; fork <= plan.runs() && status == Status.COMPLETE; fork++) {
-        progress.accept("Process " + fork + " of " + plan.runs());
+        listener.progress("Process " + fork + " of " + plan.runs());
         Path own = Files.createDirectories(folder.resolve(Integer.toString(fork)));
         int code = runChild(new Fork(fork, own));
         Optional<BenchResult> measured = add(own, forks);
@@ -109,20 +113,34 @@ record ForkRunner(
     ProcessBuilder builder =
         new ProcessBuilder(command)
             .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .redirectError(ProcessBuilder.Redirect.INHERIT);
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD);
     fork.addTo(builder.environment());
     Process process = builder.start();
+    Thread relay = new Thread(() -> relayStderr(process), "fork-stderr");
+    relay.setDaemon(true);
+    relay.start();
     try {
       return process.waitFor();
     } catch (InterruptedException e) {
       return end(process);
+    } finally {
+      Uninterruptibles.joinUninterruptibly(relay, RELAY_SECONDS, TimeUnit.SECONDS);
+    }
+  }
+
+  /** With an inherited stderr, a child could not end while the terminal is stopped. */
+  private void relayStderr(Process process) {
+    try (InputStream stderr = process.getErrorStream()) {
+      stderr.transferTo(listener.forkStderr());
+    } catch (IOException e) {
+      // killing the child closes the stream
     }
   }
 
   /** Terminates the child, which receives Ctrl-C but not a SIGTERM sent to the parent. */
   private static int end(Process process) {
-    process.destroy();
+    // unlike the process, its handle leaves stderr open
+    process.toHandle().destroy();
     try {
       if (!process.waitFor(END_SECONDS, TimeUnit.SECONDS)) {
         process.destroyForcibly();

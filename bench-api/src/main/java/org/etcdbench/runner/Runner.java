@@ -221,7 +221,7 @@ public final class Runner {
                           destinations.get(0).store(),
                           options.time(),
                           options.forkCommand(),
-                          listener::progress)
+                          listener)
                       .run())
               : measure(destinations, crew, listener);
       List<RunOutcome> outcomes = new ArrayList<>();

@@ -1,5 +1,6 @@
 package org.etcdbench.runner;
 
+import java.io.OutputStream;
 import org.etcdbench.core.capacity.CapacityListener;
 import org.etcdbench.core.disturb.DisturbListener;
 import org.etcdbench.core.run.RunListener;
@@ -28,6 +29,11 @@ public interface RunnerListener {
    * @param total including those
    */
   default void runsExpected(int before, int total) {}
+
+  /** Receives, on another thread, the stderr of the child processes of a forked plan. */
+  default OutputStream forkStderr() {
+    return OutputStream.nullOutputStream();
+  }
 
   /** The listener for the runs of one of the {@link RunPreview#plans}, by its index. */
   RunListener runs(int plan);

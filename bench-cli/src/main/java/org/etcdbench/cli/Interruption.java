@@ -1,6 +1,5 @@
 package org.etcdbench.cli;
 
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -9,31 +8,33 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.Leftovers;
 import org.etcdbench.cli.console.LiveDisplay;
+import org.etcdbench.cli.console.StandardStreams;
 
 /**
  * Handles Ctrl-C and SIGTERM. A command with nothing to clean up ends at once. Any other command is
  * interrupted, and gets a limited time to save its result and stop what it started. If it exceeds
- * that time, the process prints what may be left and exits.
+ * that time, the process prints what may be left and exits. No exit waits long for blocked output.
  */
 final class Interruption {
   /** How long an interrupted command may clean up before the process exits. */
   static final Duration LIMIT = Duration.ofSeconds(60);
 
-  /** Timeout for printing the exit message, since stderr may be blocked. */
+  /** Timeout for the remaining output, since a terminal may be stopped, or a pipe full. */
   private static final Duration PRINT_TIMEOUT = Duration.ofSeconds(1);
 
   private final CountDownLatch finished = new CountDownLatch(1);
   private final AtomicInteger code = new AtomicInteger(ExitCode.INTERRUPTED);
   private final Leftovers leftovers;
-  private final PrintWriter err;
+  private final StandardStreams streams;
   private final Optional<LiveDisplay> display;
   private final Duration limit;
   private volatile boolean cleanupRequired;
+  private volatile boolean exiting;
 
   private Interruption(
-      Leftovers leftovers, PrintWriter err, Optional<LiveDisplay> display, Duration limit) {
+      Leftovers leftovers, StandardStreams streams, Optional<LiveDisplay> display, Duration limit) {
     this.leftovers = leftovers;
-    this.err = err;
+    this.streams = streams;
     this.display = display;
     this.limit = limit;
   }
@@ -41,13 +42,13 @@ final class Interruption {
   /**
    * Installs a shutdown hook that interrupts the calling thread.
    *
-   * @param leftovers reported to {@code err} after a forced exit
+   * @param leftovers reported to stderr after a forced exit
    * @param display is erased before any exit that the command does not make itself
    * @param limit how long the command may take to stop
    */
   static Interruption ofThisThread(
-      Leftovers leftovers, PrintWriter err, Optional<LiveDisplay> display, Duration limit) {
-    Interruption interruption = new Interruption(leftovers, err, display, limit);
+      Leftovers leftovers, StandardStreams streams, Optional<LiveDisplay> display, Duration limit) {
+    Interruption interruption = new Interruption(leftovers, streams, display, limit);
     Thread command = Thread.currentThread();
     Runtime.getRuntime()
         .addShutdownHook(new Thread(() -> interruption.end(command), "interruption"));
@@ -59,28 +60,35 @@ final class Interruption {
     cleanupRequired = true;
   }
 
+  /** The command has ended, although its output may still be queued. */
   void finished(int exitCode) {
     code.set(exitCode);
     finished.countDown();
   }
 
+  /** The output is written too, so the exit that follows is the command's own. */
+  void exiting() {
+    exiting = true;
+  }
+
   private void end(Thread command) {
-    if (finished.getCount() == 0) {
+    if (exiting) {
       return;
     }
+    int exitCode = ExitCode.INTERRUPTED;
     try {
       // an interrupt would stop neither a computation nor a read from a pipe
-      if (!cleanupRequired && leftovers.sentence().isEmpty()) {
-        finishOutput(Optional.empty());
+      if (finished.getCount() > 0 && !cleanupRequired && leftovers.sentence().isEmpty()) {
+        finishOutput(exitCode, Optional.empty());
       } else if (stops(command)) {
-        Runtime.getRuntime().halt(code.get());
+        exitCode = finishOutput(code.get(), Optional.empty());
       } else {
-        finishOutput(Optional.of(forcedExit()));
+        finishOutput(exitCode, Optional.of(forcedExit()));
       }
     } catch (InterruptedException e) {
       // stop waiting and exit
     }
-    Runtime.getRuntime().halt(ExitCode.INTERRUPTED);
+    Runtime.getRuntime().halt(exitCode);
   }
 
   /** Interrupts the command, and returns whether it ended within the limit. */
@@ -97,21 +105,21 @@ final class Interruption {
         + leftovers.sentence().map(sentence -> "; " + sentence).orElse("");
   }
 
-  /** Writes on a separate thread, so that a full pipe cannot block the exit. */
-  private void finishOutput(Optional<String> lastLine) throws InterruptedException {
+  /** Returns the exit code, which is no success if the output is incomplete. */
+  private int finishOutput(int exitCode, Optional<String> lastLine) throws InterruptedException {
+    AtomicInteger outcome =
+        new AtomicInteger(exitCode == ExitCode.OK ? ExitCode.INTERRUPTED : exitCode);
     Thread printer =
         new Thread(
             () -> {
               display.ifPresent(LiveDisplay::erase);
-              lastLine.ifPresent(
-                  line -> {
-                    err.println(line);
-                    err.flush();
-                  });
+              lastLine.ifPresent(streams.err()::println);
+              outcome.set(streams.end(exitCode));
             },
             "last words");
     printer.setDaemon(true);
     printer.start();
     printer.join(PRINT_TIMEOUT.toMillis());
+    return outcome.get();
   }
 }

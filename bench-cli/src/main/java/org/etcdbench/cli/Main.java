@@ -40,7 +40,7 @@ public final class Main {
     Screen screen = Screen.of(System.getenv(), streams);
     Interruption interruption =
         Interruption.ofThisThread(
-            leftovers, streams.err(), Optional.ofNullable(screen.display()), Interruption.LIMIT);
+            leftovers, streams, Optional.ofNullable(screen.display()), Interruption.LIMIT);
     int code = ExitCode.BUG;
     try {
       Surroundings surroundings =
@@ -52,11 +52,13 @@ public final class Main {
               leftovers,
               Confirmation::atTerminal,
               screen);
-      code = streams.end(new Cli(surroundings, streams).run(interruption::requireCleanup, args));
+      code = new Cli(surroundings, streams).run(interruption::requireCleanup, args);
     } finally {
       // also after an Error, so that the shutdown hook does not wait for a dead command
       interruption.finished(code);
     }
+    code = streams.end(code);
+    interruption.exiting();
     System.exit(code);
   }
 

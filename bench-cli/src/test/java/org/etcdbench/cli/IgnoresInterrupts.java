@@ -1,11 +1,11 @@
 package org.etcdbench.cli;
 
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.etcdbench.cli.console.Leftovers;
+import org.etcdbench.cli.console.StandardStreams;
 
 /** A program whose command ignores interrupts. */
 public final class IgnoresInterrupts {
@@ -16,12 +16,13 @@ public final class IgnoresInterrupts {
 
   /** Registers the arguments as leftovers, then blocks. */
   public static void main(String[] args) {
-    PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
+    StandardStreams streams = StandardStreams.ofProcess();
+    PrintWriter err = streams.err();
     Leftovers leftovers = new Leftovers();
     for (String what : args) {
       leftovers.mayBe(what);
     }
-    Interruption.ofThisThread(leftovers, err, Optional.empty(), Duration.ofSeconds(1))
+    Interruption.ofThisThread(leftovers, streams, Optional.empty(), Duration.ofSeconds(1))
         .requireCleanup();
     err.println(READY);
     while (true) {

@@ -2,12 +2,16 @@ package org.etcdbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.testing.Await;
+import org.etcdbench.testing.JavaProcess;
 import org.etcdbench.testing.tier.QuickSystemTest;
 import org.etcdbench.testing.tier.SystemTest;
 import org.junit.jupiter.api.Test;
@@ -49,6 +53,31 @@ class InterruptionIT {
 
       assertThat(child.exitWithin(Await.LIMIT)).isEqualTo(ExitCode.INTERRUPTED);
       assertThat(child.err().lines()).endsWith("forced exit: the command did not stop within 1 s");
+    }
+  }
+
+  @Test
+  @QuickSystemTest
+  void aSignalEndsACommandWhoseReaderHasStopped() throws Exception {
+    // the script is larger than a pipe's buffer
+    Process process =
+        new ProcessBuilder(JavaProcess.command(Main.class, "completion", "bash")).start();
+    try {
+      Await.until("output", () -> hasOutput(process));
+      process.toHandle().destroy();
+
+      assertThat(process.waitFor(Interruption.LIMIT.toSeconds() / 2, TimeUnit.SECONDS)).isTrue();
+      assertThat(process.exitValue()).isEqualTo(ExitCode.INTERRUPTED);
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+
+  private static boolean hasOutput(Process process) {
+    try {
+      return process.getInputStream().available() > 0;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -13,6 +13,8 @@ import org.etcdbench.cli.console.Leftovers;
 import org.etcdbench.cli.console.PasswordPrompt;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.TestTerminal;
+import org.etcdbench.core.result.BenchResult.Status;
+import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +24,7 @@ class TerminalIT {
   private static final String TITLE = "etcd \\d[\\d.]+, 1 member";
   private static final String CLOCK = ".*\\d\\d:\\d\\d:\\d\\d (left|longer than expected): .*";
 
-  private final TestTerminal terminal = new TestTerminal(80, 12);
+  private TestTerminal terminal = new TestTerminal(80, 12);
 
   @TempDir private Path directory;
 
@@ -56,7 +58,7 @@ class TerminalIT {
             new Leftovers(),
             Confirmation.NOBODY,
             terminal.screen());
-    return terminal.streams().end(new Cli(surroundings, terminal.streams()).run(args));
+    return new Cli(surroundings, terminal.streams()).run(args);
   }
 
   private List<String> everShown() {
@@ -75,6 +77,20 @@ class TerminalIT {
     assertThat(terminal.rows())
         .noneMatch(row -> row.startsWith("Run ") || row.contains("1 of 2 runs"));
     assertThat(terminal.isTicking()).isFalse();
+  }
+
+  @Test
+  void aRunIsSavedWhileItsTerminalIsStopped() throws IOException {
+    terminal = TestTerminal.stopped(80, 12);
+
+    assertThat(run("--runs=1")).isIn(ExitCode.OK, ExitCode.INVALID);
+
+    Path result = directory.resolve("results/latest");
+    assertThat(ResultStore.loadSummary(result).status()).isEqualTo(Status.COMPLETE);
+    assertThat(result.resolve("report.html")).exists();
+    terminal.resume();
+    assertThat(terminal.rows()).filteredOn(row -> row.matches(TITLE)).hasSize(1);
+    assertThat(terminal.rows()).noneMatch(row -> row.matches(CLOCK));
   }
 
   @Test

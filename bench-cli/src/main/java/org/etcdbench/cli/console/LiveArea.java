@@ -2,7 +2,6 @@ package org.etcdbench.cli.console;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -32,13 +31,12 @@ final class LiveArea {
   private static final Pattern NOT_A_COLOR =
       Pattern.compile("(?!\u001b\\[\\d*m)(?:\\p{gc=Cc}|" + Printable.UNSAFE.pattern() + ")");
 
-  private final OutputStream terminal;
+  private final QueuedStreams.Queued terminal;
   private boolean drawn;
   private int writesInProgress;
   private boolean lineIncomplete;
 
-  /** Creates an empty area on a stream that records its failures instead of throwing them. */
-  LiveArea(OutputStream terminal) {
+  LiveArea(QueuedStreams.Queued terminal) {
     this.terminal = terminal;
   }
 
@@ -61,6 +59,11 @@ final class LiveArea {
     drawn = true;
   }
 
+  /** Whether lines that are drawn now would be outdated before the terminal shows them. */
+  boolean isBehind() {
+    return terminal.isBehind();
+  }
+
   synchronized boolean isDrawn() {
     return drawn;
   }
@@ -78,12 +81,8 @@ final class LiveArea {
   }
 
   private void write(String text) {
-    try {
-      terminal.write(text.getBytes(StandardCharsets.UTF_8));
-      terminal.flush();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    terminal.write(bytes, 0, bytes.length);
   }
 
   private synchronized void beginWrite() {

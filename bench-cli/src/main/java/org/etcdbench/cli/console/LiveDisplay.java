@@ -102,7 +102,7 @@ public final class LiveDisplay {
   }
 
   private synchronized void redraw() {
-    if (showing == null) {
+    if (showing == null || area.isBehind()) {
       return;
     }
     Frame frame =

@@ -132,10 +132,16 @@ public final class SideFiles {
 
   private static void append(Path file, byte[] bytes) throws IOException {
     try {
+      if (isStream(file)) {
+        QueuedStreams.PROCESS.drain();
+      }
       Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
       Files.write(file, bytes, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     } catch (IOException e) {
       throw IoErrors.describe("write", file, e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted before " + file + " was written", e);
     }
   }
 

@@ -1,15 +1,11 @@
 package org.etcdbench.cli.console;
 
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
-import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
 import java.util.function.UnaryOperator;
 import org.etcdbench.core.access.Secrets;
@@ -19,8 +15,7 @@ import org.etcdbench.core.access.Secrets;
  * write failures.
  */
 public final class StandardStreams {
-  private final WatchedOutput watchedOut;
-  private final WatchedOutput watchedErr;
+  private final QueuedStreams queues;
   private final Secrets secrets;
   private final LiveArea area;
   private final PrintWriter out;
@@ -29,24 +24,30 @@ public final class StandardStreams {
   private final PrintWriter err;
   private final PrintWriter styledOut;
   private final PrintWriter styledErr;
+
+  /** After a signal, both the command and the shutdown hook call {@link #end}. */
+  private final AtomicBoolean ended = new AtomicBoolean();
+
   private volatile UnaryOperator<String> errLayout = UnaryOperator.identity();
 
   /**
-   * Wraps two streams that are not pipes.
+   * Wraps two streams that are not pipes, and cannot block.
    *
    * @param arguments the command's arguments, whose secrets are masked in the output
    */
   public StandardStreams(OutputStream out, OutputStream err, String... arguments) {
-    this(new WatchedOutput(out, () -> false), new WatchedOutput(err, () -> false), arguments);
+    this(
+        QueuedStreams.direct(
+            new WatchedOutput(out, () -> false), new WatchedOutput(err, () -> false)),
+        arguments);
   }
 
-  private StandardStreams(WatchedOutput out, WatchedOutput err, String... arguments) {
+  StandardStreams(QueuedStreams queues, String... arguments) {
     this.secrets = Secrets.in(List.of(arguments));
-    this.watchedOut = out;
-    this.watchedErr = err;
-    this.area = new LiveArea(err);
-    OutputStream stdout = area.erasedBefore(out);
-    OutputStream stderr = area.erasedBefore(err);
+    this.queues = queues;
+    this.area = new LiveArea(queues.err());
+    OutputStream stdout = area.erasedBefore(queues.out());
+    OutputStream stderr = area.erasedBefore(queues.err());
     // mask only known secrets, because stdout also carries files that must stay intact
     this.out = writer(new PrintableOutput(stdout, secrets::hiddenIfKnown));
     this.help = writer(stdout);
@@ -64,20 +65,7 @@ public final class StandardStreams {
 
   /** Wraps the stdout and stderr of this process. */
   public static StandardStreams ofProcess(String... arguments) {
-    return new StandardStreams(
-        new WatchedOutput(new FileOutputStream(FileDescriptor.out), () -> isPipe(1)),
-        new WatchedOutput(new FileOutputStream(FileDescriptor.err), () -> isPipe(2)),
-        arguments);
-  }
-
-  /** Returns false if {@code /proc} is unavailable. */
-  private static boolean isPipe(int descriptor) {
-    try {
-      String target = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor)).toString();
-      return target.startsWith("pipe:") || target.startsWith("socket:");
-    } catch (IOException e) {
-      return false;
-    }
+    return new StandardStreams(QueuedStreams.PROCESS, arguments);
   }
 
   /** Returns stdout, for results. */
@@ -121,7 +109,7 @@ public final class StandardStreams {
   }
 
   /**
-   * Flushes the streams and reports a failed write.
+   * Waits until all output is written, however long its reader takes, and reports a failed write.
    *
    * @return the exit code {@code code}, with success changed to failure if output was lost
    */
@@ -129,9 +117,13 @@ public final class StandardStreams {
     out.flush();
     help.flush();
     styledOut.flush();
-    watchedOut.lost().ifPresent(why -> err.println("cannot write to stdout: " + why));
+    queues.drainUninterruptibly();
+    if (!ended.getAndSet(true)) {
+      queues.out().lost().ifPresent(why -> err.println("cannot write to stdout: " + why));
+    }
     err.flush();
-    boolean written = watchedOut.lost().isEmpty() && watchedErr.lost().isEmpty();
+    queues.drainUninterruptibly();
+    boolean written = queues.out().lost().isEmpty() && queues.err().lost().isEmpty();
     return written || code != ExitCode.OK ? code : ExitCode.FAILED;
   }
 }

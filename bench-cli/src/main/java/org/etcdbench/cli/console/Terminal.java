@@ -14,7 +14,7 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Reads user input from the terminal. */
+/** Reads user input from the terminal. A question follows all earlier output. */
 final class Terminal {
   private static final File DEVICE = new File("/dev/tty");
 
@@ -33,7 +33,13 @@ final class Terminal {
     if (console == null || !isTerminal(console)) {
       return Optional.empty();
     }
-    return Optional.ofNullable(read(what, () -> question.apply(console)));
+    return Optional.ofNullable(
+        read(
+            what,
+            () -> {
+              QueuedStreams.PROCESS.drain();
+              return question.apply(console);
+            }));
   }
 
   /**
@@ -50,8 +56,9 @@ final class Terminal {
   }
 
   private static @Nullable String readDevice(String prompt, ProcessWindow window)
-      throws IOException {
+      throws IOException, InterruptedException {
     try (RandomAccessFile terminal = new RandomAccessFile(DEVICE, "rw")) {
+      QueuedStreams.PROCESS.drain();
       terminal.write(SoftWrap.at(window.size().columns(), prompt).getBytes(StandardCharsets.UTF_8));
       return Objects.requireNonNullElse(terminal.readLine(), "");
     } catch (FileNotFoundException e) {

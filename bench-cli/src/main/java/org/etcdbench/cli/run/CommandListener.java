@@ -1,8 +1,10 @@
 package org.etcdbench.cli.run;
 
+import java.io.OutputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import org.etcdbench.cli.console.QueuedStreams;
 import org.etcdbench.core.capacity.CapacityListener;
 import org.etcdbench.core.disturb.DisturbListener;
 import org.etcdbench.core.run.RunListener;
@@ -67,6 +69,11 @@ public record CommandListener(
   @Override
   public void keysMayRemain(String advice) {
     session.surroundings().leftovers().mayBe(advice);
+  }
+
+  @Override
+  public OutputStream forkStderr() {
+    return QueuedStreams.PROCESS.unfilteredErr();
   }
 
   @Override

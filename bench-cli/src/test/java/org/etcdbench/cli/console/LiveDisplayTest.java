@@ -110,6 +110,27 @@ class LiveDisplayTest {
   }
 
   @Test
+  void aStoppedTerminalBlocksNothingAndLosesOnlyProgress() {
+    TestTerminal terminal = TestTerminal.stopped(80, 24);
+
+    LiveDisplay display = show(terminal);
+    pass(1000, terminal);
+    terminal.streams().err().println("a warning");
+    terminal.streams().out().println("a result");
+    terminal.streams().err().println("a note");
+    pass(1, terminal);
+    terminal.resume();
+    terminal.tick();
+    terminal.resume();
+
+    assertThat(terminal.rows()).contains("second 1001");
+    assertThat(terminal.received()).doesNotContain("second 500");
+    display.erase();
+    terminal.resume();
+    assertThat(terminal.rows()).containsExactly("a warning", "a result", "a note");
+  }
+
+  @Test
   void waitsForTheEndOfAnIncompleteLine() {
     TestTerminal terminal = new TestTerminal(80, 24);
     PrintWriter err = terminal.streams().err();

@@ -1,5 +1,6 @@
 package org.etcdbench.cli.console;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -7,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 
 /**
  * A terminal behind the streams that {@code Main} builds. Its clock ticks only on request. The
@@ -16,6 +18,7 @@ public final class TestTerminal implements Window {
   private final TextScreen content;
   private final StandardStreams streams;
   private final Screen screen;
+  private final CountDownLatch resumed;
   private final List<Runnable> ticking = new CopyOnWriteArrayList<>();
   private final List<String> writes = new CopyOnWriteArrayList<>();
   private final List<List<String>> history = new CopyOnWriteArrayList<>();
@@ -27,6 +30,21 @@ public final class TestTerminal implements Window {
 
   /** Creates a terminal for a command with these variables and arguments. */
   public TestTerminal(int columns, int rows, Map<String, String> variables, String... arguments) {
+    this(columns, rows, variables, new CountDownLatch(0), arguments);
+  }
+
+  /** Creates a terminal that takes no output until {@link #resume}, as after Ctrl-S. */
+  public static TestTerminal stopped(int columns, int rows) {
+    return new TestTerminal(columns, rows, Map.of(), new CountDownLatch(1));
+  }
+
+  private TestTerminal(
+      int columns,
+      int rows,
+      Map<String, String> variables,
+      CountDownLatch resumed,
+      String... arguments) {
+    this.resumed = resumed;
     this.content = new TextScreen(columns, rows);
     OutputStream device =
         new OutputStream() {
@@ -37,12 +55,19 @@ public final class TestTerminal implements Window {
 
           @Override
           public void write(byte[] bytes, int from, int length) {
+            Uninterruptibles.awaitUninterruptibly(resumed);
             receive(new String(bytes, from, length, StandardCharsets.UTF_8));
           }
         };
     Map<String, String> environment = new HashMap<>(Map.of(Screen.VARIABLE, "out err " + columns));
     environment.putAll(variables);
-    this.streams = new StandardStreams(device, device, arguments);
+    WatchedOutput watched = new WatchedOutput(device, () -> false);
+    this.streams =
+        new StandardStreams(
+            resumed.getCount() == 0
+                ? QueuedStreams.direct(watched, watched)
+                : QueuedStreams.inBackground(watched, watched, true),
+            arguments);
     this.screen = Screen.of(environment, streams, this, this::startTicking);
   }
 
@@ -77,6 +102,12 @@ public final class TestTerminal implements Window {
   /** Changes the size. Like tmux, it may wrap existing lines again; or it cuts them, like xterm. */
   public synchronized void resize(int columns, int rows, boolean rewraps) {
     content.resize(columns, rows, rewraps);
+  }
+
+  /** Takes output again, as after Ctrl-Q, and waits for all of it. */
+  public void resume() {
+    resumed.countDown();
+    streams.end(ExitCode.OK);
   }
 
   public void moveToBackground() {
