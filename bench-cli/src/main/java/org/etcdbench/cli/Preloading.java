@@ -7,6 +7,7 @@ import org.etcdbench.core.access.Tls;
 import org.etcdbench.core.access.TlsMaterial;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.result.store.Summaries;
 import org.etcdbench.core.scenario.DriverKind;
 
 /**
@@ -23,7 +24,9 @@ final class Preloading {
     if (args.length < 2 || Stream.of(args).anyMatch(Set.of("-h", "--help")::contains)) {
       return;
     }
-    if (LOADING_COMMANDS.contains(args[0])) {
+    if (args[0].equals("trend")) {
+      inBackground(Summaries::prepare);
+    } else if (LOADING_COMMANDS.contains(args[0])) {
       inBackground(ResultStore::prepareToLoad);
     } else if (MEASURING_COMMANDS.contains(args[0])) {
       inBackground(Preloading::forMeasuring);

@@ -15,16 +15,16 @@ public record ComparedRuns(Instant endedAt, List<List<ScenarioSummary>> byTest) 
     byTest = byTest.stream().<List<ScenarioSummary>>map(List::copyOf).toList();
   }
 
-  static ComparedRuns of(Instant endedAt, List<ScenarioResult> rows) {
-    return new ComparedRuns(endedAt, rows.stream().map(ComparedRuns::eachRun).toList());
+  static ComparedRuns of(Instant endedAt, List<ScenarioResult> rows, boolean withService) {
+    return new ComparedRuns(endedAt, rows.stream().map(row -> eachRun(row, withService)).toList());
   }
 
-  private static List<ScenarioSummary> eachRun(ScenarioResult row) {
+  private static List<ScenarioSummary> eachRun(ScenarioResult row, boolean withService) {
     return row.measuredRuns().stream()
         .map(
             run ->
                 new ScenarioResult(row.scenario(), List.of(run), row.verdict(), null, null, null))
-        .map(ScenarioSummary::of)
+        .map(alone -> ScenarioSummary.of(alone, withService))
         .toList();
   }
 }

@@ -41,6 +41,11 @@ public record ResultSummary(
 
   /** Summarizes a result, omitting imported rows. */
   public static ResultSummary of(BenchResult result) {
+    return of(result, true);
+  }
+
+  /** Like {@link #of(BenchResult)}. Without service times, it decodes half as many histograms. */
+  public static ResultSummary of(BenchResult result, boolean withService) {
     List<ScenarioResult> rows =
         result.scenarios().stream().filter(row -> row.importedRow().isEmpty()).toList();
     return new ResultSummary(
@@ -49,11 +54,11 @@ public record ResultSummary(
         result.startedAt(),
         result.profile(),
         result.environment(),
-        rows.stream().map(ScenarioSummary::of).toList(),
+        rows.stream().map(row -> ScenarioSummary.of(row, withService)).toList(),
         result.searches(),
         result.disturbance(),
         !rows.isEmpty() && isSide(result.kind(), result.id(), result.profile())
-            ? ComparedRuns.of(result.endedAt(), rows)
+            ? ComparedRuns.of(result.endedAt(), rows, withService)
             : null);
   }
 

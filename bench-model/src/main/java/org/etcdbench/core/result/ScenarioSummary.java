@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param okPerSec successful requests per second, to three decimals; null if nothing was measured
  * @param requests measured requests, including errors
  * @param latency response time of successful requests
- * @param service their service time; null in older results
+ * @param service their service time; null in older results, and if it was not asked for
  * @param memberCosts the means over the runs; null if no cost is known
  */
 public record ScenarioSummary(
@@ -37,6 +37,10 @@ public record ScenarioSummary(
 
   /** Summarizes a measured scenario. */
   public static ScenarioSummary of(ScenarioResult row) {
+    return of(row, true);
+  }
+
+  static ScenarioSummary of(ScenarioResult row, boolean withService) {
     double perSec = row.okPerSec();
     return new ScenarioSummary(
         row.scenario(),
@@ -44,7 +48,9 @@ public record ScenarioSummary(
         row.requests(),
         row.errors(),
         LatencySummary.of(row.okOutcomes().map(OutcomeResult::response).toList()),
-        LatencySummary.of(row.okOutcomes().map(OutcomeResult::service).toList()),
+        withService
+            ? LatencySummary.of(row.okOutcomes().map(OutcomeResult::service).toList())
+            : null,
         row.verdict(),
         MemberCosts.of(row));
   }

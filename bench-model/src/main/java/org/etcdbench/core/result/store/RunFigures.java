@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.MapType;
+import com.google.common.base.Suppliers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.ClusterSnapshot;
@@ -31,18 +33,19 @@ import org.jspecify.annotations.Nullable;
  * are most of it, and checks them only for JSON syntax. Thread-safe.
  */
 final class RunFigures {
-  private static final JsonMapper MAPPER = mapper();
+  /** Built on first use, because most results are no side of a pair. */
+  private static final Supplier<JsonMapper> MAPPER = Suppliers.memoize(RunFigures::mapper);
 
   private RunFigures() {}
 
   /** Empty unless the file is an intact side of a pair in the current format. */
-  static Optional<ResultSummary> ofSide(Path file) {
+  static Optional<ResultSummary> ofSide(Path file, boolean withService) {
     try {
       if (!FastRunJsonReader.supports(file) || !namesPartner(file)) {
         return Optional.empty();
       }
       try (InputStream in = Files.newInputStream(file)) {
-        return Optional.of(ResultSummary.of(MAPPER.readValue(in, BenchResult.class)))
+        return Optional.of(ResultSummary.of(MAPPER.get().readValue(in, BenchResult.class), withService))
             .filter(ResultSummary::isSide);
       }
     } catch (IOException | IllegalArgumentException e) {
@@ -53,7 +56,7 @@ final class RunFigures {
 
   /** Reads only as far as the profile, which precedes the runs. */
   private static boolean namesPartner(Path file) throws IOException {
-    try (JsonParser parser = MAPPER.createParser(Files.newInputStream(file))) {
+    try (JsonParser parser = RunJson.MAPPER.createParser(Files.newInputStream(file))) {
       return enters(parser, "profile") && enters(parser, "pair");
     }
   }

@@ -82,9 +82,14 @@ public final class Summaries {
     this.allTimes = allTimes;
   }
 
-  /** Creates a loader for response times only, which needs less memory. */
+  /** Creates a loader for response times only, which needs less time and memory. */
   public static Summaries ofResponseTimes() {
     return new Summaries(false);
+  }
+
+  /** Like {@link ResultStore#prepareToLoad}, for the first summary. */
+  public static void prepare() {
+    var unused = RunJson.MAPPER.readerFor(ResultSummary.class);
   }
 
   /**
@@ -97,7 +102,8 @@ public final class Summaries {
     if (cached.isPresent()) {
       return cached.get();
     }
-    Optional<ResultSummary> side = RunFigures.ofSide(directory.resolve(ResultStore.RUN_JSON));
+    Optional<ResultSummary> side =
+        RunFigures.ofSide(directory.resolve(ResultStore.RUN_JSON), allTimes);
     ResultSummary summary = side.isPresent() ? side.get() : withoutRuns(directory);
     if (summary.status() == Status.PARTIAL) {
       return summary;
@@ -105,7 +111,9 @@ public final class Summaries {
     if (side.isEmpty()) {
       summary = summary.isSide() ? fromRuns(directory) : withCosts(directory, summary);
     }
-    return decode(ByteBuffer.wrap(writeCache(directory, summary)));
+    byte[] content = encode(summary, allTimes || side.isEmpty());
+    writeCache(directory, content);
+    return decode(ByteBuffer.wrap(content)).orElseThrow();
   }
 
   private static ResultSummary withoutRuns(Path directory) throws IOException {
@@ -141,15 +149,14 @@ public final class Summaries {
     try {
       ByteBuffer in = ByteBuffer.wrap(Files.readAllBytes(directory.resolve(FILE)));
       return in.remaining() > Long.BYTES && in.getLong() == cacheChecksum(directory, in.slice())
-          ? Optional.of(decode(in))
+          ? decode(in)
           : Optional.empty();
     } catch (IOException e) {
       return Optional.empty();
     }
   }
 
-  private static byte[] writeCache(Path directory, ResultSummary summary) throws IOException {
-    byte[] content = encode(summary);
+  private static void writeCache(Path directory, byte[] content) {
     try {
       // No sync is needed, because the checksum detects a partial write.
       Files.write(
@@ -164,7 +171,6 @@ public final class Summaries {
     } catch (IOException e) {
       // The cache is optional, and the directory may be read-only.
     }
-    return content;
   }
 
   /** Checksums the cache content with the size and modification time of {@code run.json}. */
@@ -182,9 +188,10 @@ public final class Summaries {
     return crc.getValue();
   }
 
-  private static byte[] encode(ResultSummary summary) throws IOException {
+  private static byte[] encode(ResultSummary summary, boolean withService) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
+    out.writeBoolean(withService);
     put(out, summary.id().getBytes(StandardCharsets.UTF_8));
     putJson(out, summary.status());
     putInstant(out, summary.startedAt());
@@ -238,7 +245,11 @@ public final class Summaries {
     out.writeInt(time.getNano());
   }
 
-  private ResultSummary decode(ByteBuffer in) throws IOException {
+  /** Empty if the cache lacks the service times that this loader needs. */
+  private Optional<ResultSummary> decode(ByteBuffer in) throws IOException {
+    if (in.get() == 0 && allTimes) {
+      return Optional.empty();
+    }
     String id = StandardCharsets.UTF_8.decode(next(in)).toString();
     Status status = json(in, Status.class);
     Instant startedAt = instant(in);
@@ -248,16 +259,17 @@ public final class Summaries {
     for (int left = in.getInt(); left > 0; left--) {
       rows.add(figures(in, json(in, Scenario.class), json(in, Verdict.class)));
     }
-    return new ResultSummary(
-        id,
-        status,
-        startedAt,
-        profile,
-        environment,
-        rows,
-        List.of(json(in, CapacityResult[].class)),
-        in.get() == 0 ? null : json(in, DisturbResult.class),
-        in.get() == 0 ? null : runs(in, rows));
+    return Optional.of(
+        new ResultSummary(
+            id,
+            status,
+            startedAt,
+            profile,
+            environment,
+            rows,
+            List.of(json(in, CapacityResult[].class)),
+            in.get() == 0 ? null : json(in, DisturbResult.class),
+            in.get() == 0 ? null : runs(in, rows)));
   }
 
   private ComparedRuns runs(ByteBuffer in, List<ScenarioSummary> rows) {

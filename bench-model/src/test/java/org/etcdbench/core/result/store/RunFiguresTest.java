@@ -38,13 +38,21 @@ class RunFiguresTest {
   void givesTheSummaryOfTheWholeResult(String result) throws IOException {
     Path file = side(result);
 
-    assertThat(RunFigures.ofSide(file)).contains(ResultSummary.of(ResultStore.load(file)));
+    assertThat(RunFigures.ofSide(file, true)).contains(ResultSummary.of(ResultStore.load(file)));
   }
 
   @Test
   void leavesOtherResultsToTheGeneralReader() throws IOException {
-    assertThat(RunFigures.ofSide(Path.of(STORED, "e668f1c/watch/run.json"))).isEmpty();
-    assertThat(RunFigures.ofSide(side(STORED + "e668f1c/disturb"))).isEmpty();
+    assertThat(RunFigures.ofSide(Path.of(STORED, "e668f1c/watch/run.json"), true)).isEmpty();
+    assertThat(RunFigures.ofSide(side(STORED + "e668f1c/disturb"), true)).isEmpty();
+  }
+
+  @Test
+  void aCacheWithoutServiceTimesIsReplacedWhenTheyAreNeeded() throws IOException {
+    side(STORED + "e668f1c/workers");
+
+    assertThat(Summaries.ofResponseTimes().load(directory).scenarios().get(0).service()).isNull();
+    assertThat(new Summaries().load(directory).scenarios().get(0).service()).isNotNull();
   }
 
   @Test
