@@ -121,7 +121,7 @@ table() {
   }' >"$2"
 }
 
-# repeat_log DAYS DIR: real slow requests on each day. Without DIR, prints them.
+# repeat_log DAYS [DIR]: a real start and slow requests on each day. Without DIR, prints them.
 repeat_log() {
   days "$1" | awk -v dir="${2:-}" '
     FILENAME != "-" { log_text = log_text $0 "\n"; next }
@@ -131,7 +131,7 @@ repeat_log() {
       file = dir ? dir "/etcd-" $0 ".log" : "/dev/stdout"
       printf "%s", text >file
       if (dir) close(file)
-    }' "$resources/recorded/3.6.14/slow-requests.log" -
+    }' <(grep -m 1 'starting etcd server' "$resources/recorded/3.6.14/killed.log") "$resources/recorded/3.6.14/slow-requests.log" -
 }
 
 long_log() { repeat_log $((($1 << 20) / $(wc -c <"$resources/recorded/3.6.14/slow-requests.log"))) >"$2"; }
@@ -150,6 +150,10 @@ transcript() {
       print "$ etcdctl endpoint status --cluster -w json\n" status
     }
   }' "$resources/evidence/must-gather/etcd_info/endpoint_status.json" >"$2"
+}
+
+many_outputs() {
+  mkdir "$2" && grep -v '^\$' "$(input transcript "$1")" | split -d -a 5 -l 1 --additional-suffix .json - "$2/status-"
 }
 
 # put_keys COUNT: writes keys with values of 258 bytes to the member
