@@ -22,6 +22,9 @@ import org.etcdbench.core.time.Time;
  * Ctrl-S nor a full pipe blocks a command. Output keeps its order. Thread-safe.
  */
 public final class QueuedStreams {
+  private static final Path STDOUT = Path.of("/dev/fd/1");
+  private static final Path STDERR = Path.of("/dev/fd/2");
+
   /** Whatever reaches the terminal in another way must {@link #drain} these first. */
   public static final QueuedStreams PROCESS = ofProcess();
 
@@ -78,12 +81,12 @@ public final class QueuedStreams {
     return inBackground(
         new WatchedOutput(new FileOutputStream(FileDescriptor.out), () -> isPipe(1)),
         new WatchedOutput(new FileOutputStream(FileDescriptor.err), () -> isPipe(2)),
-        isSameFile());
+        isSameFile(STDOUT, STDERR));
   }
 
-  private static boolean isSameFile() {
+  private static boolean isSameFile(Path one, Path other) {
     try {
-      return Files.isSameFile(Path.of("/dev/fd/1"), Path.of("/dev/fd/2"));
+      return Files.isSameFile(one, other);
     } catch (IOException e) {
       return false;
     }
@@ -110,6 +113,14 @@ public final class QueuedStreams {
   /** Returns stderr without filters, for the output of a child that has filtered it. */
   public OutputStream unfilteredErr() {
     return err;
+  }
+
+  /** Returns the unfiltered stream that a path such as {@code /dev/stdout} leads to, if any. */
+  Optional<OutputStream> streamAt(Path file) {
+    if (isSameFile(file, STDOUT)) {
+      return Optional.of(out);
+    }
+    return isSameFile(file, STDERR) ? Optional.of(err) : Optional.empty();
   }
 
   /** Waits until all earlier output is written. */

@@ -1,6 +1,7 @@
 package org.etcdbench.cli.console;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -132,16 +133,16 @@ public final class SideFiles {
 
   private static void append(Path file, byte[] bytes) throws IOException {
     try {
-      if (isStream(file)) {
-        QueuedStreams.PROCESS.drain();
+      Optional<OutputStream> standard =
+          isStream(file) ? QueuedStreams.PROCESS.streamAt(file) : Optional.empty();
+      if (standard.isPresent()) {
+        standard.get().write(bytes);
+        return;
       }
       Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
       Files.write(file, bytes, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     } catch (IOException e) {
       throw IoErrors.describe("write", file, e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted before " + file + " was written", e);
     }
   }
 
