@@ -24,11 +24,15 @@ final class UnreadFigures {
   private static final Pattern OF_PAGE =
       Pattern.compile("# (?:HELP|TYPE) .*|[a-z]++_\\w++(?:\\{.*\\})? \\S++(?: \\d++)?");
 
-  /** Words that announce figures, in this line or the next ones. */
+  /**
+   * Words that announce figures, in this line or the next ones. The lookahead lists their first
+   * letters, so that most positions of a line fail at once.
+   */
   private static final Pattern CAPTION =
       Pattern.compile(
-          "(?i)\\bp(?:50|9\\d)|percentile|quantile|latenc|(?<!no-)f(?:data)?sync|round.trip|\\brtt\\b"
-              + "|\\betcd_(?:server|disk|mvcc|network|debugging)_|延迟|耗时");
+          "(?i)(?=[pqlfre延耗])(?:\\bp(?:50|9\\d)|percentile|quantile|latenc"
+              + "|(?<!no-)f(?:data)?sync|round.trip|\\brtt\\b"
+              + "|\\betcd_(?:server|disk|mvcc|network|debugging)_|延迟|耗时)");
 
   private static final Pattern TIME =
       Pattern.compile(
