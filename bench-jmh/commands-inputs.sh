@@ -121,21 +121,22 @@ table() {
   }' >"$2"
 }
 
-# repeat_log DAYS [DIR]: a real start and slow requests on each day. Without DIR, prints them.
-repeat_log() {
-  days "$1" | awk -v dir="${2:-}" '
-    FILENAME != "-" { log_text = log_text $0 "\n"; next }
+# Real slow requests on each day, up to this many MiB.
+long_log() {
+  local log=$resources/recorded/3.6.14/slow-requests.log
+  days $((($1 << 20) / $(wc -c <"$log"))) | awk '
+    NR == FNR { day = day $0 "\n"; next }
     {
-      text = log_text
+      text = day
       gsub(/"20[0-9][0-9]-[0-9][0-9]-[0-9][0-9]T/, "\"" $0 "T", text)
-      file = dir ? dir "/etcd-" $0 ".log" : "/dev/stdout"
-      printf "%s", text >file
-      if (dir) close(file)
-    }' <(grep -m 1 'starting etcd server' "$resources/recorded/3.6.14/killed.log") "$resources/recorded/3.6.14/slow-requests.log" -
+      printf "%s", text
+    }' "$log" - >"$2"
 }
 
-long_log() { repeat_log $((($1 << 20) / $(wc -c <"$resources/recorded/3.6.14/slow-requests.log"))) >"$2"; }
-many_logs() { mkdir "$2" && repeat_log "$1" "$2"; }
+# A log that was rotated after every 0.7 MiB. logs reads at most 100 files that name no member.
+many_logs() {
+  mkdir "$2" && split -d -n "l/$1" --additional-suffix .log "$(input long_log $((7 * $1 / 10)))" "$2/etcd-"
+}
 
 # The status of 60 clusters in turn, whose revisions grow.
 transcript() {
