@@ -2,6 +2,7 @@ package org.etcdbench.core.result.store;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
@@ -45,7 +46,8 @@ final class RunFigures {
         return Optional.empty();
       }
       try (InputStream in = Files.newInputStream(file)) {
-        return Optional.of(ResultSummary.of(MAPPER.get().readValue(in, BenchResult.class), withService))
+        return Optional.of(
+                ResultSummary.of(MAPPER.get().readValue(in, BenchResult.class), withService))
             .filter(ResultSummary::isSide);
       }
     } catch (IOException | IllegalArgumentException e) {
@@ -94,7 +96,10 @@ final class RunFigures {
                 : usual;
           }
         });
-    return RunJson.unchecked().addModule(module).build();
+    return RunJson.unchecked()
+        .addModule(module)
+        .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
+        .build();
   }
 
   private static final class Skipped<T> extends JsonDeserializer<T> {
@@ -113,6 +118,8 @@ final class RunFigures {
   }
 
   private static final class CostMetrics extends JsonDeserializer<Map<String, MetricReading>> {
+    private final FastMetricReader reader = new FastMetricReader();
+
     @Override
     public Map<String, MetricReading> deserialize(JsonParser parser, DeserializationContext context)
         throws IOException {
@@ -120,7 +127,7 @@ final class RunFigures {
       for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
         parser.nextToken();
         if (MemberCosts.needs(key)) {
-          metrics.put(key, context.readValue(parser, MetricReading.class));
+          metrics.put(key, reader.deserialize(parser, context));
         } else {
           parser.skipChildren();
         }

@@ -55,6 +55,14 @@ final class RunJson {
       JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS);
   static final JsonMapper MAPPER = mapper().build();
 
+  /** For {@link #readCurrentFormat}, which leaves it to {@link #MAPPER} to describe errors. */
+  static final JsonMapper FAST =
+      mapper()
+          .addModule(
+              new SimpleModule("fast").addDeserializer(MetricReading.class, new FastMetricReader()))
+          .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
+          .build();
+
   private static final JsonFactory SKIMMER = new JsonFactory();
 
   /** Reads a value in the middle of a document. */
@@ -124,7 +132,7 @@ final class RunJson {
 
   /** Makes Jackson inspect the records of a result, which it otherwise does while reading one. */
   static void prepare() {
-    var unused = MAPPER.readerFor(BenchResult.class);
+    var unused = FAST.readerFor(BenchResult.class);
   }
 
   /** Like {@link #prepare}, for writing a result and reading its summary back. */
@@ -138,8 +146,8 @@ final class RunJson {
     if (!FastRunJsonReader.supports(content.file())) {
       return Optional.empty();
     }
-    try (InputStream bytes = content.bytes()) {
-      return Optional.of(MAPPER.readValue(bytes, BenchResult.class));
+    try (Reader text = content.text()) {
+      return Optional.of(FAST.readValue(text, BenchResult.class));
     } catch (JsonProcessingException e) {
       return Optional.empty();
     }
@@ -306,7 +314,6 @@ final class RunJson {
         .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
         .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
         .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
-        .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
         .defaultSetterInfo(JsonSetter.Value.forValueNulls(Nulls.FAIL, Nulls.FAIL));
   }
 
