@@ -14,10 +14,14 @@ import org.etcdbench.core.scenario.Scenario;
  */
 public record MethodRevisions(List<BiPredicate<Environment, Scenario>> changes) {
   /** Append to this list when a change of etcd-bench gives other figures for the same cluster. */
-  public static final MethodRevisions KNOWN = new MethodRevisions(List.of());
+  public static final MethodRevisions KNOWN =
+      new MethodRevisions(List.of(MethodRevisions::largeWritesBesideHugePages));
 
   /** Also that of results that record none. */
   private static final int FIRST = 1;
+
+  /** From this value size on, each write makes a member take a new page of memory. */
+  private static final int PAGE_BYTES = 4096;
 
   public MethodRevisions {
     changes = List.copyOf(changes);
@@ -54,5 +58,18 @@ public record MethodRevisions(List<BiPredicate<Environment, Scenario>> changes) 
                     Integer.toString(of(other.environment(), test.scenario()))))
         .filter(revisions -> !revisions.value().equals(revisions.other()))
         .findFirst();
+  }
+
+  /** Revision 2: with a heap of huge pages, members on the same machine get memory sooner. */
+  private static boolean largeWritesBesideHugePages(Environment environment, Scenario test) {
+    boolean sameMachine =
+        environment.setup().filter(MemberSetup::startedByTool).isPresent()
+            && environment.hostSetup().isEmpty();
+    return sameMachine
+        && environment.jvmArgs().contains("-XX:+UseTransparentHugePages")
+        && test.kinds().stream()
+            .anyMatch(
+                kind ->
+                    kind.operation().carriesValue() && kind.data().meanValueBytes() >= PAGE_BYTES);
   }
 }

@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.etcdbench.core.result.Fingerprint.Mismatch;
+import org.etcdbench.core.scenario.Consistency;
+import org.etcdbench.core.scenario.KeyOrder;
+import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Scenarios;
+import org.etcdbench.testing.RecordBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +28,33 @@ class MethodRevisionsTest {
     Environment environment = SetupSamples.measuredBy(recorded, OLDER).environment();
 
     assertThat(REVISIONS.of(environment, ResultSamples.put(members))).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PUT, 4096, true, -XX:+UseTransparentHugePages, 2",
+    "PUT, 4095, true, -XX:+UseTransparentHugePages, 1",
+    "RANGE, 4096, true, -XX:+UseTransparentHugePages, 1",
+    "PUT, 4096, false, -XX:+UseTransparentHugePages, 1",
+    "PUT, 4096, true, -XX:+AlwaysPreTouch, 1"
+  })
+  void theSecondRevisionChangesOnlyLargeWritesToLocalMembersBesideHugePages(
+      Operation operation, int valueBytes, boolean local, String jvmArg, int expected) {
+    Environment environment =
+        RecordBuilder.copyOf(OLDER.environment())
+            .with(Environment::methodRevision, 2)
+            .with(Environment::memberSetup, local ? SetupSamples.flags() : MemberSetup.FOREIGN)
+            .with(Environment::jvmArgs, List.of(jvmArg))
+            .build();
+    Scenario test =
+        RecordBuilder.copyOf(
+                operation == Operation.PUT
+                    ? ResultSamples.put(3)
+                    : ResultSamples.range(3, Consistency.LINEARIZABLE))
+            .with(Scenario::data, Scenarios.data(8, valueBytes, 1000, KeyOrder.UNIFORM, 1))
+            .build();
+
+    assertThat(MethodRevisions.KNOWN.of(environment, test)).isEqualTo(expected);
   }
 
   @Test
