@@ -87,7 +87,7 @@ class NotPermittedTest {
         new ExistingClusters(
             ExistingSettings.of(urls(), "it"), Access.OPEN, MemberFacts.NONE, Time.SYSTEM);
 
-    assertThatThrownBy(existing::statuses)
+    assertThatThrownBy(existing::members)
         .isInstanceOf(ClusterException.class)
         .hasMessageContaining("is not permitted to read the member's status")
         .hasMessageContaining("set --user to a user with that role, or upgrade etcd");
@@ -108,7 +108,7 @@ class NotPermittedTest {
         new ExistingClusters(
             ExistingSettings.of(urls(), "it"), Access.OPEN, MemberFacts.NONE, Time.SYSTEM);
 
-    assertThatThrownBy(existing::statuses)
+    assertThatThrownBy(existing::members)
         .isInstanceOf(NotPermittedException.class)
         .hasMessageContaining("require the root role");
   }

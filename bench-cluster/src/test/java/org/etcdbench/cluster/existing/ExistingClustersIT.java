@@ -228,7 +228,7 @@ class ExistingClustersIT {
     try (ServerSocket socket = new ServerSocket(0, 9, InetAddress.getLoopbackAddress())) {
       URI silent = URI.create("http://127.0.0.1:" + socket.getLocalPort());
 
-      assertThatThrownBy(existing(List.of(silent))::statuses)
+      assertThatThrownBy(existing(List.of(silent))::members)
           .hasMessageContainingAll(silent.toString(), "no response within the deadline");
     }
   }

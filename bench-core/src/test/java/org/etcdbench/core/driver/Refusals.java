@@ -44,7 +44,7 @@ final class Refusals {
             access,
             MemberFacts.NONE,
             Time.SYSTEM);
-    saysSo(existing::statuses, words);
+    saysSo(existing::members, words);
   }
 
   private static void saysSo(ThrowingCallable call, String... words) {
