@@ -158,7 +158,7 @@ record SizeConclusion(
 
   /**
    * At a fixed rate, the latency over all members is what clients see, and what a prediction leads
-   * with. If its change is known, it stands for that at the leader, unless only that is a loss.
+   * with. If its change is known, it may stand for that at the leader.
    */
   private static boolean mayCover(HeadlineChange change) {
     return change.scenario().target().equals(Target.ALL)
@@ -167,6 +167,7 @@ record SizeConclusion(
         && isStated(change);
   }
 
+  /** For changes under the same load. A loss only at the leader is never covered. */
   private static boolean covers(HeadlineChange overAll, HeadlineChange toLeader) {
     return toLeader.scenario().target().equals(Target.LEADER)
         && overAll.scenario().operation() == toLeader.scenario().operation()
