@@ -316,8 +316,8 @@ class AccessIT {
     try (LocalClusters plain = secured("login", false, true);
         Cluster open = plain.open(1, "login");
         ExistingClusters theirs = existing(open.endpoints().get(0), open.access())) {
-      assertThat(theirs.names()).containsExactly("m1");
-      assertThat(theirs.statuses()).allMatch(MemberStatus::answered);
+      assertThat(theirs.members().names()).containsExactly("m1");
+      assertThat(theirs.members().statuses()).allMatch(MemberStatus::answered);
     }
   }
 

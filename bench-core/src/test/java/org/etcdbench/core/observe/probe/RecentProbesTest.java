@@ -3,6 +3,7 @@ package org.etcdbench.core.observe.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.time.ManualTime;
