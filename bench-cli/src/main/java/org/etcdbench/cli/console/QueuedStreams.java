@@ -160,8 +160,9 @@ public final class QueuedStreams {
       writer.execute(
           () -> {
             // both streams may reach one terminal, for example through tee
-            Uninterruptibles.awaitUninterruptibly(
-                earlier, latestNs - Time.SYSTEM.nanoTime(), TimeUnit.NANOSECONDS);
+            var unused =
+                Uninterruptibles.awaitUninterruptibly(
+                    earlier, latestNs - Time.SYSTEM.nanoTime(), TimeUnit.NANOSECONDS);
             stream.write(own, 0, length);
             stream.flush();
             room.release(reserved);
