@@ -2,6 +2,7 @@ package org.etcdbench.cli;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,8 +39,9 @@ final class Rehearsal {
     Main.silenceGrpc();
     List<Path> realResults = Stream.of(args).skip(1).map(Path::of).filter(Files::exists).toList();
     // the launcher keeps this in a log; an incomplete archive is still faster than none
-    rehearse(Path.of(args[0]), realResults)
-        .forEach(command -> System.err.println("failed: " + command));
+    PrintWriter err = StandardStreams.ofProcess().err();
+    rehearse(Path.of(args[0]), realResults).forEach(command -> err.println("failed: " + command));
+    err.flush();
     Main.main(new String[] {"--version"});
   }
 
