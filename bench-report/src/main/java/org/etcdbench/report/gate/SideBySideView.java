@@ -30,8 +30,14 @@ import org.etcdbench.report.util.ChangeFormat;
  *
  * @param names the names of the baseline and of the other variant
  * @param results their results, all of whose tests the decision covers
+ * @param tests names the tests of these results
  */
-public record SideBySideView(List<String> names, List<BenchResult> results, GateAnswer answer) {
+public record SideBySideView(
+    List<String> names, List<BenchResult> results, GateAnswer answer, GatedResults tests) {
+
+  public SideBySideView(List<String> names, List<BenchResult> results, GateAnswer answer) {
+    this(names, results, answer, new GatedResults(results.get(0), results.get(1)));
+  }
 
   /** The metrics that a pair is checked for by default, which have headings of their own. */
   private static final List<Metric> SUMMARIZED =
@@ -176,7 +182,7 @@ public record SideBySideView(List<String> names, List<BenchResult> results, Gate
   }
 
   private String name(GatedRow gated) {
-    return new GatedResults(results.get(0), results.get(1)).name(gated);
+    return tests.name(gated);
   }
 
   /**
