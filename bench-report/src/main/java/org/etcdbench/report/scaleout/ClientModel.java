@@ -36,6 +36,8 @@ final class ClientModel {
   private final RunModel toLeader;
   private final Quorum.Traffic traffic;
   private final Optional<MeasuredClients> measured;
+  private final Optional<MemberMeans> measuredWrites;
+  private final Optional<MemberMeans> measuredReads;
   private final Slowness slowness;
   private final boolean syncsBeforeApply;
   private final Function<Quorum, CommitSimulation> simulations;
@@ -55,6 +57,8 @@ final class ClientModel {
     this.toLeader = toLeader;
     this.traffic = traffic;
     this.measured = measured;
+    this.measuredWrites = measured.flatMap(MeasuredClients::writes);
+    this.measuredReads = measured.flatMap(MeasuredClients::reads);
     this.slowness = Slowness.in(toLeader.timings());
     this.syncsBeforeApply = ClientSimulation.syncsBeforeApply(etcdVersion);
     this.simulations = CommitSimulation.like(toLeader.run());
@@ -150,8 +154,7 @@ final class ClientModel {
     Quorum current = toLeader.timings();
     MemberMeans modeled = modeled(figure, current);
     Optional<Double> measuredMs =
-        measured
-            .flatMap(one -> figure.isOfWrites() ? one.writes() : one.reads())
+        (figure.isOfWrites() ? measuredWrites : measuredReads)
             // with rotating hosts, the two tests can have other members
             .filter(each -> each.ms().keySet().equals(modeled.ms().keySet()))
             .flatMap(each -> meanMs(each, current, weight));

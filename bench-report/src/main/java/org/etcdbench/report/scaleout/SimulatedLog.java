@@ -1,6 +1,7 @@
 package org.etcdbench.report.scaleout;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -13,6 +14,10 @@ final class SimulatedLog {
   private final DiskDistribution disk;
   private final SplittableRandom random;
   private final List<Sync> syncs = new ArrayList<>(List.of(new Sync(0, 0, 0)));
+
+  /** The start of each sync, for searching; any further elements are unused. */
+  private double[] startsMs = new double[1];
+
   private int cursor;
 
   /** One sync, with the number of the first entry that it writes. */
@@ -27,6 +32,10 @@ final class SimulatedLog {
   Sync append(int entry, double arrivalMs) {
     if (arrivalMs > last().startMs()) {
       double startMs = Math.max(arrivalMs, last().endMs());
+      if (syncs.size() == startsMs.length) {
+        startsMs = Arrays.copyOf(startsMs, 2 * startsMs.length);
+      }
+      startsMs[syncs.size()] = startMs;
       syncs.add(new Sync(startMs, startMs + disk.drawMs(random), entry));
     }
     return last();
@@ -55,13 +64,11 @@ final class SimulatedLog {
     return latest.startMs() == takenMs ? latest.endMs() : takenMs;
   }
 
-  /** Searches from the previous answer, because consecutive questions are about similar times. */
+  /** Tries the previous answer first, because consecutive questions are often about one time. */
   private Sync latestStartedBy(double atMs) {
-    while (cursor + 1 < syncs.size() && syncs.get(cursor + 1).startMs() <= atMs) {
-      cursor++;
-    }
-    while (cursor > 0 && syncs.get(cursor).startMs() > atMs) {
-      cursor--;
+    if (atMs < startsMs[cursor] || (cursor + 1 < syncs.size() && startsMs[cursor + 1] <= atMs)) {
+      int found = Arrays.binarySearch(startsMs, 0, syncs.size(), atMs);
+      cursor = found >= 0 ? found : Math.max(0, -found - 2);
     }
     return syncs.get(cursor);
   }

@@ -2,7 +2,6 @@ package org.etcdbench.core.result.member;
 
 import static org.etcdbench.core.util.Units.MS_PER_S;
 
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -126,7 +125,12 @@ public record Quorum(
         exactly[k] = exactly[k] * (1 - done) + (k == 0 ? 0 : exactly[k - 1] * done);
       }
     }
-    return Arrays.stream(exactly).sum();
+    // a prediction gets here millions of times, and a stream would take most of that time
+    double sum = 0;
+    for (double probability : exactly) {
+      sum += probability;
+    }
+    return sum;
   }
 
   /** A member with the median disk of all members and the median distance of the followers. */
