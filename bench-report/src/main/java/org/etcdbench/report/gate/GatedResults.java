@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
@@ -25,14 +26,14 @@ import org.etcdbench.report.util.Texts;
 public final class GatedResults {
   private final BenchResult baseline;
   private final BenchResult result;
-  private final Supplier<RowWords> words;
+  private final Supplier<Function<ScenarioResult, String>> names;
   private final Supplier<Map<String, List<ScenarioResult>>> rowsByLabel;
 
   /** Takes the newest result of the baseline, and the judged result. */
   public GatedResults(BenchResult baseline, BenchResult result) {
     this.baseline = baseline;
     this.result = result;
-    this.words = Suppliers.memoize(() -> RowWords.of(result.scenarios(), Set.of()));
+    this.names = Suppliers.memoize(() -> namesIn(result));
     this.rowsByLabel =
         Suppliers.memoize(() -> Groups.by(result.scenarios(), RowLabels.ofAllKeys()::of));
   }
@@ -83,10 +84,15 @@ public final class GatedResults {
 
   /** The name of a test, with the settings that tell it from the others. */
   String name(GatedRow gated) {
-    List<ScenarioResult> rows = result.scenarios();
-    return SideBySide.of(result.environment()).isPresent()
-        ? SideBySideView.name(row(gated), rows)
-        : RowWords.capitalized(words.get().of(row(gated)));
+    return names.get().apply(row(gated));
+  }
+
+  private static Function<ScenarioResult, String> namesIn(BenchResult result) {
+    if (SideBySide.of(result.environment()).isPresent()) {
+      return SideBySideView.namesIn(result.scenarios());
+    }
+    RowWords words = RowWords.of(result.scenarios(), Set.of());
+    return row -> RowWords.capitalized(words.of(row));
   }
 
   ScenarioResult row(GatedRow gated) {

@@ -3,6 +3,7 @@ package org.etcdbench.report.gate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.MemberCpus;
@@ -110,6 +111,8 @@ public final class InterimView {
     Differences costs = Differences.ofCosts(comparison);
     ToDoubleFunction<Comparison.Row> ratio =
         row -> costs.of(row, Metrics.CPU).map(Change::of).orElse(Change.NONE).ratio();
+    List<Function<ScenarioResult, String>> names =
+        results.stream().map(result -> SideBySideView.namesIn(result.scenarios())).toList();
     List<KeyLine> lines =
         ComparedRows.of(comparison)
             .filter(row -> row.result().scenario().saturates() && row.result().verdict().valid())
@@ -120,8 +123,7 @@ public final class InterimView {
                 row ->
                     new KeyLine(
                         label(
-                            SideBySideView.name(
-                                row.result(), results.get(row.source()).scenarios()),
+                            names.get(row.source()).apply(row.result()),
                             row.value(),
                             comparison.values()),
                         Units.change(ratio.applyAsDouble(row)),

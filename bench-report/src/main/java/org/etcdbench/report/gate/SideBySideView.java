@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
@@ -188,15 +189,19 @@ public record SideBySideView(
   /**
    * Names only the settings in which a test differs from the first, the key space as a last resort.
    */
-  static String name(ScenarioResult row, List<ScenarioResult> rows) {
+  static Function<ScenarioResult, String> namesIn(List<ScenarioResult> rows) {
+    RowWords ofAll = RowWords.of(rows, Set.of());
+    return row -> name(row, rows.get(0), ofAll);
+  }
+
+  private static String name(ScenarioResult row, ScenarioResult first, RowWords ofAll) {
     Set<ScenarioKey> same = EnumSet.allOf(ScenarioKey.class);
-    same.removeIf(key -> !row.key(key).equals(rows.get(0).key(key)));
+    same.removeIf(key -> !row.key(key).equals(first.key(key)));
     if (same.size() < ScenarioKey.values().length - 1) {
       same.add(ScenarioKey.KEY_SPACE);
     }
-    RowWords words = RowWords.of(List.of(rows.get(0), row), same);
-    String load =
-        same.contains(ScenarioKey.CLIENTS) ? "" : RowWords.of(rows, Set.of()).loadAlone(row);
+    RowWords words = RowWords.of(List.of(first, row), same);
+    String load = same.contains(ScenarioKey.CLIENTS) ? "" : ofAll.loadAlone(row);
     return Stream.of(RowWords.capitalized(RowWords.operation(row)), words.details(row), load)
         .filter(part -> !part.isEmpty())
         .collect(Collectors.joining(", "));
