@@ -1,13 +1,9 @@
 package org.etcdbench.report.compare;
 
-import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import org.etcdbench.core.result.EnvironmentKey;
 import org.etcdbench.core.result.Fingerprint.Mismatch;
 import org.etcdbench.core.scenario.ScenarioKey;
@@ -24,6 +20,12 @@ import org.etcdbench.report.util.Groups;
  */
 record NearestRows(
     String one, String other, int oneSource, int otherSource, List<Mismatch> mismatches) {
+  /**
+   * Only so many rows of a result are tried against all rows of the later ones. One pair is enough
+   * to show what keeps the results apart, and trying all would take quadratic time.
+   */
+  private static final int MAX_TRIED_ROWS = 100;
+
   NearestRows {
     mismatches = List.copyOf(mismatches);
   }
@@ -34,15 +36,15 @@ record NearestRows(
           .key(key)
           .orElse(known.unknown().contains(key) ? EnvironmentKey.UNKNOWN : EnvironmentKey.NONE);
     }
-  }
 
-  private record Pair(Named one, Named other) {
-    List<ScenarioKey> differing(ComparedKeys keys) {
-      return keys.others().stream()
-          .filter(key -> one.known().relation(key, other.known()) == KnownKeys.Relation.DIFFERENT)
+    List<ScenarioKey> differing(Named other, List<ScenarioKey> keys) {
+      return keys.stream()
+          .filter(key -> known.relation(key, other.known()) == KnownKeys.Relation.DIFFERENT)
           .toList();
     }
   }
+
+  private record Pair(Named one, Named other, List<ScenarioKey> differing) {}
 
   /** Finds the rows that differ in the fewest keys; empty unless two results have rows. */
   static Optional<NearestRows> in(Comparison comparison) {
@@ -57,35 +59,27 @@ record NearestRows(
     ComparedKeys keys =
         ComparedKeys.of(
             comparison.key(), rows.stream().map(named -> named.row().result()).toList());
-    Set<ScenarioKey> varying =
-        Sets.immutableEnumSet(
-            Sets.filter(keys.others(), key -> Groups.differ(rows, row -> row.known().value(key))));
-    NavigableMap<Integer, KeyIndex<Named>> bySource = new TreeMap<>();
-    Groups.by(rows, named -> named.row().source())
-        .forEach((source, own) -> bySource.put(source, new KeyIndex<>(own, Named::known)));
-    for (int equal = varying.size(); equal >= 0; equal--) {
-      List<Set<ScenarioKey>> choices = List.copyOf(Sets.combinations(varying, equal));
-      for (Named one : rows) {
-        Optional<Named> other =
-            bySource.tailMap(one.row().source(), false).values().stream()
-                .flatMap(
-                    later ->
-                        choices.stream()
-                            .flatMap(some -> later.matching(one.known(), some).stream()))
-                .min(Comparator.comparingInt(Named::position));
-        if (other.isPresent()) {
-          return Optional.of(of(new Pair(one, other.get()), keys));
-        }
-      }
-    }
-    return Optional.empty();
+    List<ScenarioKey> varying =
+        keys.others().stream()
+            .filter(key -> Groups.differ(rows, row -> row.known().value(key)))
+            .toList();
+    return Groups.by(rows, named -> named.row().source()).values().stream()
+        .flatMap(own -> own.stream().limit(MAX_TRIED_ROWS))
+        .sorted(Comparator.comparingInt(Named::position))
+        .flatMap(
+            one ->
+                rows.stream()
+                    .filter(other -> other.row().source() > one.row().source())
+                    .map(other -> new Pair(one, other, one.differing(other, varying))))
+        .min(Comparator.comparingInt(pair -> pair.differing().size()))
+        .map(pair -> of(pair, keys));
   }
 
   /** Unknown keys are listed only if nothing else keeps the rows apart. */
   private static NearestRows of(Pair pair, ComparedKeys keys) {
     Named one = pair.one();
     Named other = pair.other();
-    List<ScenarioKey> differing = pair.differing(keys);
+    List<ScenarioKey> differing = pair.differing();
     List<Mismatch> mismatches =
         (differing.isEmpty() ? keys.others() : differing)
             .stream()
