@@ -3,6 +3,7 @@ package org.etcdbench.report.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.EnvironmentKey;
@@ -104,6 +105,23 @@ class ComparabilityTest {
             "runs: 4 vs 2 (put leader 1/1)");
     assertThat(of(new ComparedKey.OfEnvironment(EnvironmentKey.KERNEL), one, other).notes())
         .noneMatch(note -> note.startsWith("kernel"));
+  }
+
+  @Test
+  void findsTheClosestTestAtTheEndOfALongResult() {
+    Scenario[] sweep =
+        IntStream.rangeClosed(1, 150)
+            .mapToObj(
+                step ->
+                    ScenarioBuilder.copyOf(open(new Rate.Constant(100 + step), 100))
+                        .members(step == 150 ? 3 : 5)
+                        .build())
+            .toArray(Scenario[]::new);
+    BenchResult single = result(HERE, open(new Rate.Constant(100), 100));
+
+    assertThat(of(BY_RESULT, single, result(HERE, sweep)).nothingShared())
+        .last()
+        .isEqualTo("  rate: 100 against 250");
   }
 
   @Test
