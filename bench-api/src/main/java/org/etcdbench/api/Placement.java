@@ -54,18 +54,12 @@ record Placement(
       throw new IllegalArgumentException(
           "etcdBinary applies only to members from EtcdBench.local or EtcdBench.ssh");
     }
-    LocalEtcd etcd = new LocalEtcd(file, null, null);
-    Site site =
-        managed instanceof Site.Hosts hosts
-            ? new Site.Hosts(hosts.ssh(), etcd, hosts.security())
-            : new Site.Local(etcd, EtcdSecurity.NONE);
+    Site site = managed.with(any -> new LocalEtcd(file, null, null), managed.security());
     return new Placement(site, urls, access, allMembers, safety, allowOtherEtcd, results, worker);
   }
 
   boolean hasBinary() {
-    LocalEtcd etcd =
-        managed instanceof Site.Hosts hosts ? hosts.etcd() : ((Site.Local) managed).etcd();
-    return etcd.binary() != null;
+    return managed.processEtcd().orElseThrow().binary() != null;
   }
 
   boolean isManaged() {
@@ -82,7 +76,7 @@ record Placement(
   }
 
   Placement besideOtherEtcd() {
-    if (!isManaged() || managed instanceof Site.Hosts) {
+    if (!isManaged() || !managed.onThisMachine()) {
       throw new IllegalArgumentException(
           "allowOtherEtcd applies only to members from EtcdBench.local; for hosts, use Hosts.allowOtherEtcd");
     }

@@ -11,11 +11,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.capacity.CapacityBenchmark;
 import org.etcdbench.core.capacity.CapacityPlan;
 import org.etcdbench.core.capacity.Criterion;
 import org.etcdbench.core.capacity.RateSearch;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.run.benchmark.Estimate;
+import org.etcdbench.core.run.benchmark.LoadFootprint;
 import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.Durations;
@@ -54,12 +56,28 @@ record CapacityPlanner(Experiment.Capacity asked) {
     }
   }
 
-  /** A search on an existing cluster needs a highest rate. */
-  static void requireLimit(Experiment.Capacity asked) {
-    if (asked.atLeastPerSec() == null && asked.maxPerSec() == null) {
-      throw new RunRefusedException(
-          "specify the maximum rate for an existing cluster, such as --max-rate 2000: a search raises the load until the cluster slows down, which also affects its other clients");
-    }
+  Planned plan(Planning planning) throws InterruptedException {
+    RunProfile given = planning.profile();
+    // a search has no clients, so they must not limit its connections
+    RunProfile profile = given.sets("conns") ? given.withDefault("idle-conns", true) : given;
+    Plan stated = planning.read(profile);
+    List<String> warnings = new ArrayList<>();
+    CapacityPlan search =
+        RunRefusedException.checked(
+            () -> searches(stated, InFlightLimits.of(profile), warnings::add));
+    Plan plan = search.plan();
+    Plan most = atMost(search);
+    return planning.checked(
+        new Planned(
+            List.of(new Job(plan.source().name() + "-capacity", plan, planning.options().site())),
+            expected(search),
+            planning.notice(most, LoadFootprint.of(most), notice -> notice.ofSearches(search)),
+            warnings,
+            // the highest rate that the user stated is the consent
+            /* excess= */ List.of(),
+            (sessions, listener) ->
+                List.of(
+                    new CapacityBenchmark(search, sessions.get(0), listener.searches()).run())));
   }
 
   private static void checkRate(String option, @Nullable Double rate) {
@@ -71,9 +89,8 @@ record CapacityPlanner(Experiment.Capacity asked) {
   }
 
   private double mostPerSec() {
-    return Optional.ofNullable(asked.maxPerSec())
-        .or(() -> Optional.ofNullable(asked.atLeastPerSec()))
-        .orElse(MAX_PER_SEC);
+    Double stated = asked.maxPerSec() != null ? asked.maxPerSec() : asked.atLeastPerSec();
+    return stated != null ? stated : MAX_PER_SEC;
   }
 
   /** How long all searches take; an upper bound unless one rate is checked. */
@@ -115,7 +132,7 @@ record CapacityPlanner(Experiment.Capacity asked) {
    *
    * @throws RunRefusedException if a target is missing, or cannot be searched for
    */
-  CapacityPlan plan(Plan phased, InFlightLimits limits, Consumer<String> warnings) {
+  CapacityPlan searches(Plan phased, InFlightLimits limits, Consumer<String> warnings) {
     Plan profile =
         phased.with(phased.scenarios().stream().map(SteadyLoads::heaviestPhase).toList());
     boolean kubernetes =

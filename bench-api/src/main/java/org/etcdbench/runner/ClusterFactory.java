@@ -1,6 +1,8 @@
 package org.etcdbench.runner;
 
-import java.nio.file.Path;
+import com.google.common.io.Closer;
+import java.io.Closeable;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -11,7 +13,6 @@ import java.util.function.Consumer;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.cluster.ClusterProvider;
 import org.etcdbench.cluster.DatabaseImages;
-import org.etcdbench.cluster.GrowthAdvice;
 import org.etcdbench.cluster.NoClusters;
 import org.etcdbench.cluster.binary.EtcdBinary;
 import org.etcdbench.cluster.binary.PlannedBinary;
@@ -24,18 +25,17 @@ import org.etcdbench.cluster.local.LocalSettings;
 import org.etcdbench.cluster.ssh.SshClusters;
 import org.etcdbench.cluster.ssh.SshMembers;
 import org.etcdbench.core.plan.Action;
-import org.etcdbench.core.plan.DisturbEvent;
-import org.etcdbench.core.plan.EtcdSecurity;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.MemberSetup;
 import org.etcdbench.core.result.derived.MemberSetups;
+import org.etcdbench.core.run.RunListener;
+import org.etcdbench.core.run.Session;
 import org.etcdbench.core.scenario.CpuShare;
-import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.PeerDelay;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the cluster provider for each job of an experiment. */
+/** Makes the cluster provider and the session for each job of an experiment. */
 final class ClusterFactory {
 
   /** The directory in a result that holds the certificates of its members. */
@@ -58,6 +58,30 @@ final class ClusterFactory {
     return existing;
   }
 
+  /** Opens a single-process session that reports no runs. The closer releases its resources. */
+  Session open(Job job, ResultDestination to, RunnerListener listener, Closer closer)
+      throws ClusterException, InterruptedException {
+    ClusterProvider provider = provider(job, to, listener);
+    closer.register((Closeable) provider::close);
+    provider
+        .memberCpus()
+        .flatMap(cpus -> SweepQuota.of(job.plan(), cpus))
+        .ifPresent(listener::warning);
+    Optional<DatabaseImages> images = images(job, to, listener);
+    images.ifPresent(cache -> closer.register((Closeable) cache::close));
+    return new Session(
+        to.id(),
+        provider,
+        ToolBuild.versionWithCommit(),
+        options.time(),
+        new RunListener() {},
+        test -> options.ownTests().orElseThrow().driver(test),
+        Optional.empty(),
+        images,
+        Map.of(),
+        Optional.of(to.directory()).filter(Files::isDirectory));
+  }
+
   /**
    * Providers share CPU limits and hosts, so each must be closed before those that were made
    * earlier.
@@ -65,34 +89,33 @@ final class ClusterFactory {
   ClusterProvider provider(Job job, ResultDestination result, RunnerListener listener)
       throws ClusterException, InterruptedException {
     Plan plan = job.plan();
-    if (existing.isPresent()) {
-      GrowthAdvice advice = LargestTotal.of(job.writes(), options.invocation());
-      return existing.get().provider(job, result.id(), advice, listener);
-    }
-    if (plan.drivers().contains(DriverKind.LOOPBACK)) {
-      return new NoClusters();
-    }
-    Path failedLogs = result.directory().resolve(FAILED_LOGS);
-    if (job.site() instanceof Site.Containers containers) {
-      return containers
-          .factory()
-          .prepare(
-              plan, failedLogs, security(plan, containers.security(), result), listener::progress);
-    }
-    if (job.site() instanceof Site.Hosts hosts) {
-      return onHosts(job, hosts, members(plan, hosts, result, listener), listener);
-    }
-    return local(job, (Site.Local) job.site(), result, listener);
+    return switch (job.where()) {
+      case NONE -> new NoClusters();
+      case EXISTING ->
+          existing
+              .orElseThrow()
+              .provider(
+                  job, result.id(), LargestTotal.of(job.writes(), options.invocation()), listener);
+      case DOCKER ->
+          ((Site.Containers) job.site())
+              .factory()
+              .prepare(
+                  plan,
+                  result.directory().resolve(FAILED_LOGS),
+                  security(job, result),
+                  listener::progress);
+      case SSH -> onHosts(job, (Site.Hosts) job.site(), members(job, result, listener), listener);
+      case LOCAL -> local(job, result, listener);
+    };
   }
 
-  private LocalClusters local(
-      Job job, Site.Local local, ResultDestination result, RunnerListener listener)
+  private LocalClusters local(Job job, ResultDestination result, RunnerListener listener)
       throws ClusterException, InterruptedException {
     Plan plan = job.plan();
     if (!plan.machine().whatIf().syncDelay().none()) {
-      requireSyncDelay();
+      RunRefusedException.unless(() -> LocalClusters.requireSyncDelay(options.environment()));
     }
-    EtcdBinary etcd = binary(local.etcd(), plan, listener::progress);
+    EtcdBinary etcd = binary(job, listener);
     PeerDelay delay = plan.machine().peerDelay();
     if (!delay.none()) {
       listener.progress(
@@ -107,9 +130,9 @@ final class ClusterFactory {
                 etcd.path(),
                 etcd.origin(),
                 plan.etcdArgs(),
-                local.etcd().workRoot(options.environment()),
+                etcd(job).workRoot(options.environment()),
                 result.directory().resolve(FAILED_LOGS),
-                security(plan, local.security(), result),
+                security(job, result),
                 plan.machine(),
                 plan.etcdEnv()),
             limits(job, listener),
@@ -139,15 +162,15 @@ final class ClusterFactory {
   /**
    * The databases that the members of a job start from; empty if they are filled through the API.
    */
-  Optional<DatabaseImages> images(Job job, ResultDestination result, RunnerListener listener)
+  private Optional<DatabaseImages> images(
+      Job job, ResultDestination result, RunnerListener listener)
       throws ClusterException, InterruptedException {
     Optional<DatabaseCacheSettings> cache =
         DatabaseCacheSettings.of(job.site(), options.environment());
-    if (cache.isEmpty() || job.plan().drivers().contains(DriverKind.LOOPBACK)) {
+    if (cache.isEmpty() || !job.startsMembers()) {
       return Optional.empty();
     }
-    EtcdBinary etcd =
-        binary(LocalEtcd.of(job.site()).orElseThrow(), job.plan(), listener::progress);
+    EtcdBinary etcd = binary(job, listener);
     return Optional.of(
         new DatabaseCache(
             cache.get().directory(),
@@ -156,22 +179,20 @@ final class ClusterFactory {
             listener::warning));
   }
 
-  private SshMembers members(
-      Plan plan, Site.Hosts hosts, ResultDestination result, RunnerListener listener)
+  private SshMembers members(Job job, ResultDestination result, RunnerListener listener)
       throws ClusterException, InterruptedException {
+    Plan plan = job.plan();
     List<EtcdBinary> upgrades = new ArrayList<>();
-    for (DisturbEvent event : HostPlanner.events(plan).toList()) {
-      if (event.action() == Action.UPGRADE) {
-        // planning has already found and reported this binary
-        upgrades.add(upgradeTarget(event.version(), line -> {}));
-      }
+    for (String version : HostPlanner.upgrades(plan)) {
+      // planning has already found and reported this binary
+      upgrades.add(LocalEtcd.upgradeTarget(version, options.environment(), line -> {}));
     }
     return new SshMembers(
-        binary(hosts.etcd(), plan, listener::progress),
-        hosts.etcd().chosenByPath(options.environment()),
+        binary(job, listener),
+        etcd(job).chosenByPath(options.environment()),
         upgrades,
         plan.etcdArgs(),
-        security(plan, hosts.security(), result),
+        security(job, result),
         result.directory().resolve(FAILED_LOGS),
         plan.etcdEnv());
   }
@@ -202,6 +223,16 @@ final class ClusterFactory {
     }
   }
 
+  /** The etcd of a job whose members are processes. */
+  private static LocalEtcd etcd(Job job) {
+    return job.site().processEtcd().orElseThrow();
+  }
+
+  private EtcdBinary binary(Job job, RunnerListener listener)
+      throws ClusterException, InterruptedException {
+    return binary(etcd(job), job.plan(), listener::progress);
+  }
+
   /** Finds each binary once, because planning may need it before the provider does. */
   private EtcdBinary binary(LocalEtcd etcd, Plan plan, Consumer<String> progress)
       throws ClusterException, InterruptedException {
@@ -227,7 +258,7 @@ final class ClusterFactory {
       throws ClusterException, InterruptedException {
     return options.dryRun()
         ? LocalEtcd.planUpgrade(version, options.environment())
-        : PlannedBinary.of(upgradeTarget(version, progress));
+        : PlannedBinary.of(LocalEtcd.upgradeTarget(version, options.environment(), progress));
   }
 
   /**
@@ -236,20 +267,20 @@ final class ClusterFactory {
    */
   Optional<EtcdBinary> ownBinary(Job job, RunnerListener listener)
       throws ClusterException, InterruptedException {
-    Optional<LocalEtcd> etcd =
-        LocalEtcd.of(job.site())
-            .filter(
-                one -> job.site() instanceof Site.Local || one.chosenByPath(options.environment()));
-    return etcd.isEmpty() || job.plan().drivers().contains(DriverKind.LOOPBACK)
-        ? Optional.empty()
-        : Optional.of(binary(etcd.get(), job.plan(), listener::progress));
+    boolean here =
+        switch (job.where()) {
+          case LOCAL -> true;
+          case SSH -> etcd(job).chosenByPath(options.environment());
+          case DOCKER, EXISTING, NONE -> false;
+        };
+    return here ? Optional.of(binary(job, listener)) : Optional.empty();
   }
 
   /** Who starts a job's members, and with what; empty if it has none. */
   Optional<MemberSetup> setup(Job job, ClusterProvider provider, RunnerListener listener)
       throws ClusterException, InterruptedException {
     Plan plan = job.plan();
-    if (existing.isPresent() || plan.drivers().contains(DriverKind.LOOPBACK)) {
+    if (!job.startsMembers()) {
       return existing.map(members -> OwnClusters.setup(members, options));
     }
     if (job.site() instanceof Site.Containers containers) {
@@ -258,26 +289,18 @@ final class ClusterFactory {
       return Optional.of(
           MemberSetups.of(plan.etcdArgs(), plan.etcdEnv(), chosen).orNamedBuild(provider::imageId));
     }
-    LocalEtcd etcd = LocalEtcd.of(job.site()).orElseThrow();
-    EtcdBinary binary = binary(etcd, plan, listener::progress);
-    Optional<String> chosen = etcd.chosenBuild(binary, options.environment());
+    EtcdBinary binary = binary(job, listener);
+    Optional<String> chosen = etcd(job).chosenBuild(binary, options.environment());
     MemberSetup setup =
-        job.site() instanceof Site.Local
+        job.site().localProcesses()
             ? MemberSetups.ofLocal(plan.etcdArgs(), plan.etcdEnv(), chosen)
             : MemberSetups.of(plan.etcdArgs(), plan.etcdEnv(), chosen);
     return Optional.of(setup.orNamedBuild(() -> LocalEtcd.build(binary)));
   }
 
-  /** The binary that an upgrade event installs, whatever binary the members start with. */
-  private EtcdBinary upgradeTarget(String version, Consumer<String> progress)
-      throws ClusterException, InterruptedException {
-    return LocalEtcd.upgradeTarget(version, options.environment(), progress);
-  }
-
-  private static @Nullable LocalSecurity security(
-      Plan plan, EtcdSecurity asked, ResultDestination result) {
-    boolean tls = asked.tls() || plan.security().tls();
-    boolean auth = asked.auth() || plan.security().auth();
+  private static @Nullable LocalSecurity security(Job job, ResultDestination result) {
+    boolean tls = job.site().security().tls() || job.plan().security().tls();
+    boolean auth = job.site().security().auth() || job.plan().security().auth();
     return tls || auth ? new LocalSecurity(tls, auth, result.directory().resolve(TLS)) : null;
   }
 
@@ -299,7 +322,7 @@ final class ClusterFactory {
 
   /** Refuses a plan whose members' disks cannot be stalled. */
   void requireStalls(Plan plan, Site site) throws InterruptedException {
-    if (!(site instanceof Site.Local)) {
+    if (!site.localProcesses()) {
       throw new RunRefusedException(
           "only the disks of local members can be stalled; remove the stall, or use --cluster local");
     }
@@ -307,18 +330,7 @@ final class ClusterFactory {
       throw new RunRefusedException(
           "a stall cannot be combined with sync-delay, because both trace the member; set -p sync-delay=0ms");
     }
-    try {
-      LocalClusters.requireStalls(options.environment(), options.time());
-    } catch (ClusterException e) {
-      throw RunRefusedException.because(e);
-    }
-  }
-
-  private void requireSyncDelay() throws InterruptedException {
-    try {
-      LocalClusters.requireSyncDelay(options.environment());
-    } catch (ClusterException e) {
-      throw RunRefusedException.because(e);
-    }
+    RunRefusedException.unless(
+        () -> LocalClusters.requireStalls(options.environment(), options.time()));
   }
 }

@@ -21,7 +21,7 @@ record DatabaseCacheSettings(Path directory, long limitBytes) {
   /** Empty if the members of this site are filled through the API. */
   static Optional<DatabaseCacheSettings> of(Site site, Map<String, String> environment) {
     String text = environment.getOrDefault(VARIABLE, "").strip();
-    if (LocalEtcd.of(site).isEmpty() || text.equalsIgnoreCase("off")) {
+    if (site.processEtcd().isEmpty() || text.equalsIgnoreCase("off")) {
       return Optional.empty();
     }
     OptionalLong limit =

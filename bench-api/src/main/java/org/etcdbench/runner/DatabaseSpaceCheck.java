@@ -49,7 +49,7 @@ record DatabaseSpaceCheck(
         machine.memoryBytes(),
         machine.freeDiskBytes(),
         cache.map(ResourceCheck::freeBytes).orElse(OptionalLong.empty()),
-        job.site() instanceof Site.Local local && local.etcd().workDir() == null);
+        job.site().localProcesses() && job.site().processEtcd().orElseThrow().workDir() == null);
   }
 
   void require(Plan plan) {

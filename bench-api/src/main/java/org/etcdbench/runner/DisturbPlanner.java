@@ -1,16 +1,18 @@
 package org.etcdbench.runner;
 
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.etcdbench.cluster.ClusterException;
-import org.etcdbench.cluster.binary.EtcdBinaries;
 import org.etcdbench.cluster.binary.EtcdBinary;
 import org.etcdbench.cluster.binary.PlannedBinary;
 import org.etcdbench.cluster.local.LocalClusters;
+import org.etcdbench.core.disturb.DisturbBenchmark;
 import org.etcdbench.core.disturb.DisturbPlan;
 import org.etcdbench.core.disturb.ScriptKind;
 import org.etcdbench.core.plan.Action;
@@ -20,14 +22,14 @@ import org.etcdbench.core.plan.Script;
 import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.EtcdArgs;
 
-/** Checks a script of events against the etcd versions that will run it, before anything starts. */
-record DisturbPlanner(
-    LocalEtcd etcd,
-    Site site,
-    ClusterFactory clusters,
-    Map<String, String> environment,
-    Consumer<String> progress,
-    Consumer<String> warnings) {
+/** Plans a script of events, and checks it against the etcd versions that will run it. */
+record DisturbPlanner(Planning planning, ScriptKind kind, boolean allowQuorumLoss) {
+
+  /** The smallest delay that routes peer traffic through the relay, where it can be cut. */
+  private static final String MIN_PEER_DELAY = "100us";
+
+  /** Starting and stopping the members of a disturbed cluster, and the audit. */
+  private static final Duration DISTURB_OVERHEAD = Duration.ofSeconds(15);
 
   /** The oldest patches from which etcd's guides allow an upgrade to the next minor version. */
   private static final List<Release> OLDEST_UPGRADABLE =
@@ -47,6 +49,10 @@ record DisturbPlanner(
     boolean addsWhileVoterIsDown() {
       return minor > 6 || (minor == 6 && patch >= 11) || (minor == 5 && patch >= 30);
     }
+  }
+
+  static DisturbPlanner ofStorage(Planning planning) {
+    return new DisturbPlanner(planning, ScriptKind.STORAGE, /* allowQuorumLoss= */ false);
   }
 
   static Script script(Plan plan) {
@@ -81,22 +87,44 @@ record DisturbPlanner(
     return peak;
   }
 
-  /**
-   * Checks a plan, and finds the binaries of its upgrades.
-   *
-   * @param asked a disturbance, or a run that sizes storage
-   */
-  DisturbPlan plan(Plan plan, Experiment asked) throws ClusterException, InterruptedException {
-    boolean allowQuorumLoss =
-        asked instanceof Experiment.Disturb disturb && disturb.allowQuorumLoss();
-    ScriptKind kind = asked instanceof Experiment.Run ? ScriptKind.STORAGE : ScriptKind.IMPACT;
+  Planned plan() throws ClusterException, InterruptedException {
+    Site site = planning.options().site();
+    if (site.processEtcd().isEmpty()) {
+      throw new RunRefusedException(
+          "events require members that run as processes, locally or over SSH; remove --cluster docker");
+    }
+    RunProfile profile = planning.profile();
+    if (planning.read(profile).forked()) {
+      // the results of several processes could not be merged
+      profile = profile.without("forks").with("runs", 1);
+    }
+    Plan plan = planning.read(profile).withoutSizeRuns();
+    if (script(plan).has(Action.CUT_OFF) && plan.machine().peerDelay().none()) {
+      plan = planning.read(profile.replacing("peer-delay", MIN_PEER_DELAY));
+    }
+    List<String> warnings = new ArrayList<>();
+    DisturbPlan disturb = check(plan, warnings::add);
+    return planning.checked(
+        Planned.managed(
+            List.of(new Job(kind.resultName(plan), plan, site)),
+            disturb.expected().plus(DISTURB_OVERHEAD),
+            warnings,
+            (sessions, listener) ->
+                List.of(new DisturbBenchmark(disturb, sessions.get(0), listener.events()).run())));
+  }
+
+  /** Checks a plan, and finds the binaries of its upgrades. */
+  DisturbPlan check(Plan plan, Consumer<String> warnings)
+      throws ClusterException, InterruptedException {
+    Site site = planning.options().site();
+    ClusterFactory clusters = planning.clusters();
     Script script = script(plan);
     int members = plan.sizes().get(0);
     // mistakes that do not depend on the version are reported before any download
     RunRefusedException.checked(() -> kind.plan(plan, script, Map.of()));
-    check(script, members, allowQuorumLoss, new Script.JoinRules(Integer.MAX_VALUE, true));
-    if (script.events().stream().anyMatch(event -> event.action() == Action.CUT_OFF)) {
-      requireCutOff();
+    checkQuorum(script, members, new Script.JoinRules(Integer.MAX_VALUE, true));
+    if (script.has(Action.CUT_OFF)) {
+      RunRefusedException.unless(LocalClusters::requireCutOff);
     }
     if (script.has(Action.STALL)) {
       requireSyncs(plan);
@@ -105,15 +133,16 @@ record DisturbPlanner(
     if (kind == ScriptKind.IMPACT) {
       FewConnections.warning(plan, members).ifPresent(warnings);
     }
-    Optional<String> version = clusters.planned(etcd, plan, progress).version();
+    Optional<String> version =
+        clusters.planned(site.processEtcd().orElseThrow(), plan, planning.progress()).version();
+    boolean auth = plan.security().auth() || site.security().auth();
     boolean addsWhileDown = mayAddWhileVoterIsDown(version);
     Map<String, Path> binaries = new HashMap<>();
     for (DisturbEvent event : script.events()) {
       if (event.action() == Action.UPGRADE) {
-        PlannedBinary target = clusters.plannedUpgrade(event.version(), progress);
+        PlannedBinary target = clusters.plannedUpgrade(event.version(), planning.progress());
         if (version.isPresent() && target.version().isPresent()) {
-          checkUpgrade(event, version.get(), target.version().get(), authenticates(plan))
-              .ifPresent(warnings);
+          checkUpgrade(event, version.get(), target.version().get(), auth).ifPresent(warnings);
         }
         if (target.file().isPresent()) {
           requireArguments(event, target.file().get(), plan.etcdArgs());
@@ -127,8 +156,7 @@ record DisturbPlanner(
         addsWhileDown |= mayAddWhileVoterIsDown(version);
       }
     }
-    check(
-        script, members, allowQuorumLoss, joinRules(new EtcdArgs(plan.etcdArgs()), addsWhileDown));
+    checkQuorum(script, members, joinRules(new EtcdArgs(plan.etcdArgs()), addsWhileDown));
     return kind.plan(plan, script, binaries);
   }
 
@@ -149,14 +177,7 @@ record DisturbPlanner(
     }
   }
 
-  private boolean authenticates(Plan plan) {
-    return plan.security().auth()
-        || (site instanceof Site.Local local && local.security().auth())
-        || (site instanceof Site.Hosts hosts && hosts.security().auth());
-  }
-
-  private static void check(
-      Script script, int members, boolean allowQuorumLoss, Script.JoinRules rules) {
+  private void checkQuorum(Script script, int members, Script.JoinRules rules) {
     try {
       script.check(members, allowQuorumLoss, rules);
     } catch (IllegalArgumentException e) {
@@ -225,7 +246,7 @@ record DisturbPlanner(
   private void requireArguments(DisturbEvent event, EtcdBinary target, List<String> args)
       throws InterruptedException {
     Optional<String> rejection =
-        EtcdBinaries.of(environment, EtcdBinaries.defaultCacheDir(environment), progress)
+        LocalEtcd.binaries(planning.options().environment(), planning.progress())
             .rejection(target, args);
     if (rejection.isPresent()) {
       throw new RunRefusedException(
@@ -236,14 +257,6 @@ record DisturbPlanner(
               + " does not accept etcd.args ("
               + rejection.get()
               + "); use flags that both versions have");
-    }
-  }
-
-  private static void requireCutOff() {
-    try {
-      LocalClusters.requireCutOff();
-    } catch (ClusterException e) {
-      throw RunRefusedException.because(e);
     }
   }
 }

@@ -4,25 +4,24 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.core.disturb.DisturbBenchmark;
 import org.etcdbench.core.disturb.DisturbPlan;
 
-/** Plans one event script for several interleaved configurations, validating each. */
-record DisturbVariants(RunOptions options, ClusterFactory clusters, Consumer<String> progress) {
+/**
+ * Plans one event script for several interleaved configurations, validating each.
+ *
+ * @param each the experiment of a single configuration: a disturbance, or a run that sizes storage
+ * @param planner the planner of that experiment's script
+ */
+record DisturbVariants(
+    Planning planning, Experiment each, Function<Planning, DisturbPlanner> planner) {
 
-  /**
-   * Plans all variants.
-   *
-   * @param each the experiment of a single configuration: a disturbance, or a run that sizes
-   *     storage
-   */
-  Planner.Planned plan(List<Experiment.Compare.Variant> variants, Experiment each)
-      throws ClusterException, InterruptedException {
+  Planned plan() throws ClusterException, InterruptedException {
+    RunOptions options = planning.options();
     if (options.worker().isPresent()) {
       throw new RunRefusedException(
           "--worker cannot be used when comparing etcd versions or settings");
@@ -31,29 +30,21 @@ record DisturbVariants(RunOptions options, ClusterFactory clusters, Consumer<Str
     List<DisturbPlan> scripts = new ArrayList<>();
     Set<String> warnings = new LinkedHashSet<>();
     Duration expected = Duration.ZERO;
-    for (Experiment.Compare.Variant variant : variants) {
-      RunOptions own = options.with(variant.profile(), variant.site(), options.results());
-      Planner.Planned alone = new Planner(own, Optional.empty(), clusters, progress).plan(each);
+    for (Experiment.Compare.Variant variant : planning.experiment().variants()) {
+      RunOptions changed = options.with(variant.profile(), variant.site(), options.results());
+      Planning own = new Planning(each, changed, planning.clusters(), planning.progress());
+      Planned alone = each.plan(own);
       Job job = alone.jobs().get(0);
       jobs.add(new Job(job.name() + "-" + variant.name(), job.plan(), job.site()));
-      scripts.add(
-          new DisturbPlanner(
-                  LocalEtcd.of(job.site()).orElseThrow(),
-                  job.site(),
-                  clusters,
-                  options.environment(),
-                  progress,
-                  warnings::add)
-              .plan(job.plan(), each));
-      warnings.addAll(alone.preview().warnings());
-      expected = expected.plus(alone.preview().expected());
+      scripts.add(planner.apply(own).check(job.plan(), warnings::add));
+      warnings.addAll(alone.warnings());
+      expected = expected.plus(alone.expected());
     }
     requireComparable(scripts);
-    return new Planner.Planned(
+    return Planned.managed(
         jobs,
-        new RunPreview(
-            jobs.stream().map(Job::plan).toList(), expected, List.of(), List.copyOf(warnings)),
-        List.of(),
+        expected,
+        List.copyOf(warnings),
         (sessions, listener) ->
             DisturbBenchmark.inTurn(
                 IntStream.range(0, scripts.size())

@@ -54,21 +54,9 @@ record ExistingMembers(
   private static final String QUOTA = "etcd_server_quota_backend_bytes";
   private static final String WAL_SYNC = "etcd_disk_wal_fsync_duration_seconds";
 
-  /** Reads the members' status, unless the experiment cannot run on an existing cluster. */
-  static ExistingMembers ask(
-      Site.Existing site, Experiment experiment, RunOptions options, Consumer<String> progress)
+  /** Reads the members' status. */
+  static ExistingMembers ask(Site.Existing site, RunOptions options, Consumer<String> progress)
       throws ClusterException, InterruptedException {
-    if (experiment instanceof Experiment.Disturb) {
-      throw new RunRefusedException(
-          "events cannot be applied to an existing cluster; use --observe to measure the impact on clients while you change it yourself");
-    }
-    if (experiment instanceof Experiment.Compare) {
-      throw new RunRefusedException(
-          "comparing etcd versions or settings requires managed members; remove --endpoints");
-    }
-    if (experiment instanceof Experiment.Capacity capacity) {
-      CapacityPlanner.requireLimit(capacity);
-    }
     Site.Existing.Endpoints to = site.endpoints().apply(options.profile().access());
     List<URI> urls = to.allMembers() ? discover(to, options.time(), progress) : to.urls();
     try (ExistingClusters there =

@@ -50,15 +50,14 @@ record ExistingRanges(ExistingMembers cluster) {
 
   /** Refuses existing keys in an experiment that would not size them. */
   static void requireSupported(Plan plan, Experiment experiment, RunOptions options) {
-    if (!(options.site() instanceof Site.Existing)) {
+    if (options.site().managed()) {
       if (!plan.scenarios().stream()
           .flatMap(ExistingRanges::reads)
           .allMatch(Scenario::generatesKeys)) {
         throw new RunRefusedException(
             "existing-keys requires an existing cluster, because managed members start empty; specify --endpoints");
       }
-    } else if (areRead(plan)
-        && (!(experiment instanceof Experiment.Run) || options.worker().isPresent())) {
+    } else if (areRead(plan) && (!experiment.sizesExistingKeys() || options.worker().isPresent())) {
       throw new RunRefusedException(
           "existing-keys cannot be used with capacity, disturb or workers; use run");
     }

@@ -4,10 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.etcdbench.core.plan.Action;
-import org.etcdbench.core.plan.DisturbEvent;
 import org.etcdbench.core.plan.Plan;
-import org.etcdbench.core.scenario.DriverKind;
 
 /** Says what the jobs of a dry run would fetch from the internet. */
 final class Fetches {
@@ -18,7 +15,7 @@ final class Fetches {
       throws InterruptedException {
     List<String> sentences = new ArrayList<>();
     for (Job job : jobs) {
-      if (!job.plan().drivers().contains(DriverKind.LOOPBACK)) {
+      if (job.startsMembers()) {
         sentences.addAll(of(job.plan(), job.site(), environment));
       }
     }
@@ -34,21 +31,19 @@ final class Fetches {
               + ", unless the container engine has it.");
     }
     List<String> sentences = new ArrayList<>();
-    Optional<LocalEtcd> etcd = LocalEtcd.of(site).filter(one -> !one.chosenByPath(environment));
+    Optional<LocalEtcd> etcd = site.processEtcd().filter(one -> !one.chosenByPath(environment));
     if (etcd.isPresent()) {
       etcd.get()
           .plan(plan.etcdVersion(), plan.compacts(), environment)
           .download()
           .ifPresent(sentences::add);
-      if (site instanceof Site.Hosts) {
+      if (!site.onThisMachine()) {
         sentences.add(
             "A real run would download another build for hosts that cannot run this machine's etcd.");
       }
     }
-    for (DisturbEvent event : HostPlanner.events(plan).toList()) {
-      if (event.action() == Action.UPGRADE) {
-        LocalEtcd.planUpgrade(event.version(), environment).download().ifPresent(sentences::add);
-      }
+    for (String version : HostPlanner.upgrades(plan)) {
+      LocalEtcd.planUpgrade(version, environment).download().ifPresent(sentences::add);
     }
     return sentences;
   }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -31,25 +32,20 @@ record HostPlanner(Site.Hosts site) {
       throw new RunRefusedException(
           "member-cpus cannot limit members on hosts, because each has its whole host; set -p member-cpus=shared");
     }
-    plan.machine()
-        .whatIf()
-        .refusalElsewhere()
-        .ifPresent(
-            refusal -> {
-              throw new RunRefusedException(refusal);
-            });
-    events(plan)
-        .filter(event -> event.action() == Action.CUT_OFF || event.action() == Action.RECONNECT)
-        .findFirst()
-        .ifPresent(
-            event -> {
-              throw new RunRefusedException(
-                  "event "
-                      + event.text()
-                      + ": the network between hosts cannot be cut without root; use pause and resume, or local members");
-            });
+    Optional<String> refusal = plan.machine().whatIf().refusalElsewhere();
+    if (refusal.isPresent()) {
+      throw new RunRefusedException(refusal.get());
+    }
+    for (DisturbEvent event : events(plan).toList()) {
+      if (event.action() == Action.CUT_OFF || event.action() == Action.RECONNECT) {
+        throw new RunRefusedException(
+            "event "
+                + event.text()
+                + ": the network between hosts cannot be cut without root; use pause and resume, or local members");
+      }
+    }
     int listed = site.ssh().hosts().size();
-    int needed = largestSize(plan);
+    int needed = DisturbPlanner.cpuDemand(plan).largest();
     if (needed > listed) {
       throw new RunRefusedException(
           (needed > Collections.max(plan.sizes())
@@ -90,12 +86,16 @@ record HostPlanner(Site.Hosts site) {
         : DisturbPlanner.script(plan).events().stream();
   }
 
-  private static int largestSize(Plan plan) {
-    return DisturbPlanner.cpuDemand(plan).largest();
+  /** The versions that the plan's events upgrade to. */
+  static List<String> upgrades(Plan plan) {
+    return events(plan)
+        .filter(event -> event.action() == Action.UPGRADE)
+        .map(DisturbEvent::version)
+        .toList();
   }
 
   /** The announcement before the first login. */
-  List<String> notice(Duration expected) {
+  List<String> notice(Plan plan, Duration expected) {
     SshSettings ssh = site.ssh();
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -115,6 +115,12 @@ record HostPlanner(Site.Hosts site) {
     }
     if (ssh.allowOtherEtcd()) {
       lines.add("Any other etcd on these hosts will be slowed down.");
+    }
+    boolean fixedRuns = plan.source().script().isEmpty() && plan.source().runGoal().isEmpty();
+    if (fixedRuns && plan.maxReplacements() > 0) {
+      Duration extra =
+          expected.multipliedBy(plan.maxReplacements()).dividedBy(plan.fullRepetitions());
+      lines.add("Replacing spoiled runs can add up to " + (extra.toMinutes() + 1) + " min.");
     }
     return lines;
   }

@@ -1,5 +1,6 @@
 package org.etcdbench.runner;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.etcdbench.cluster.ClusterException;
@@ -27,28 +28,22 @@ public final class LoadConsent {
    *
    * @param excess what makes its load heavy; empty if it is gentle
    */
-  LoadConsent(
-      List<String> excess,
-      Optional<ExistingMembers> existing,
-      Experiment experiment,
-      RunOptions options) {
+  LoadConsent(List<String> excess, Optional<ExistingMembers> existing, RunOptions options) {
     this.excess = excess;
     this.existing = existing;
     this.options = options;
     this.settled =
         excess.isEmpty()
             || existing.isEmpty()
-            || isGiven(existing.get().safety(), options.profile(), experiment);
+            || isGiven(existing.get().safety(), options.profile());
   }
 
   /**
-   * A search on an existing cluster always has a rate that the user stated. The load that a resumed
-   * result stores is not stated, because the cluster may have come into use since.
+   * The load that a resumed result stores is not stated, because the cluster may have come into use
+   * since.
    */
-  private static boolean isGiven(Safety safety, RunProfile profile, Experiment experiment) {
-    return safety.consent()
-        || experiment instanceof Experiment.Capacity
-        || GentleLoad.LOAD_KEYS.stream().anyMatch(profile::states);
+  private static boolean isGiven(Safety safety, RunProfile profile) {
+    return safety.consent() || GentleLoad.LOAD_KEYS.stream().anyMatch(profile::states);
   }
 
   /**
@@ -77,10 +72,12 @@ public final class LoadConsent {
   /**
    * Like {@link #missing}, for a job that runs later and cannot ask. Its cluster may be unreachable
    * from here, so it counts as in use.
+   *
+   * @param observed the length of an observation; empty for a run
    */
   public static Optional<String> missingForJob(
-      RunProfile given, Experiment experiment, Safety safety, int endpoints) {
-    if (isGiven(safety, given, experiment)) {
+      RunProfile given, Optional<Duration> observed, Safety safety, int endpoints) {
+    if (isGiven(safety, given)) {
       return Optional.empty();
     }
     int members = Math.max(ASSUMED_MEMBERS, endpoints);
@@ -94,9 +91,9 @@ public final class LoadConsent {
                 .toList(),
             0);
     List<String> excess =
-        experiment instanceof Experiment.Observe observe
+        observed.isPresent()
             ? HeavyLoad.concurrent(
-                Planner.observing(profile, observe.length()).plan(names), observe.length())
+                new ObservePlanner(observed.get()).adapt(profile).plan(names), observed.get())
             : HeavyLoad.inTurn(
                 safety.gentle() ? GentleLoad.plan(profile, members, names) : profile.plan(names),
                 List.of());

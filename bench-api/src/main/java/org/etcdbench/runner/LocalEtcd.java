@@ -93,7 +93,7 @@ public record LocalEtcd(@Nullable Path binary, @Nullable String version, @Nullab
     }
   }
 
-  private static EtcdBinaries binaries(Map<String, String> environment, Consumer<String> progress) {
+  static EtcdBinaries binaries(Map<String, String> environment, Consumer<String> progress) {
     return EtcdBinaries.of(environment, EtcdBinaries.defaultCacheDir(environment), progress);
   }
 
@@ -121,13 +121,5 @@ public record LocalEtcd(@Nullable Path binary, @Nullable String version, @Nullab
   /** The checksum of a binary, as results record it. */
   static Optional<String> build(EtcdBinary etcd) {
     return etcd.sha256().map("sha256:"::concat);
-  }
-
-  /** The etcd of a site whose members are processes; empty for other sites. */
-  static Optional<LocalEtcd> of(Site site) {
-    if (site instanceof Site.Hosts hosts) {
-      return Optional.of(hosts.etcd());
-    }
-    return site instanceof Site.Local local ? Optional.of(local.etcd()) : Optional.empty();
   }
 }

@@ -43,14 +43,14 @@ record MemoryCheck(MachineMemory machine, int generators) {
 
   /** Checks the jobs of an experiment on this machine; see {@link #check}. */
   static Optional<String> checkHere(List<Job> jobs, RunOptions options) {
-    if (options.worker().filter(seat -> seat.share().index() > 0).isPresent()) {
+    if (options.isFurtherWorker()) {
       // only the first worker starts members
       return Optional.empty();
     }
     boolean forks = jobs.get(0).plan().forked() && Fork.of(options.environment()).isEmpty();
     List<MembersAtOnce> local =
         jobs.stream()
-            .filter(job -> job.site() instanceof Site.Local)
+            .filter(job -> job.site().localProcesses())
             .map(
                 job ->
                     new MembersAtOnce(

@@ -1,10 +1,13 @@
 package org.etcdbench.runner;
 
 import com.google.common.collect.Comparators;
+import com.google.common.io.Closer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.core.plan.FreshMembers;
@@ -32,7 +35,36 @@ record PprofRun(Plan plan, Session session, Path directory) {
   /** Go takes 100 samples per CPU second, so this gives about 1,000 for each busy CPU. */
   private static final Duration TOTAL_TIME = Duration.ofSeconds(10);
 
-  static Plan planFor(Plan measured) {
+  /** Adds profiles to saved results. These stay valid, so a failure is only a warning. */
+  static void collectAll(
+      List<Job> jobs,
+      List<ResultDestination> destinations,
+      RunOptions options,
+      RunnerListener listener)
+      throws InterruptedException {
+    // the CPU limits and SSH connections of the measurement are closed by now
+    ClusterFactory factory = new ClusterFactory(options, Optional.empty());
+    try (Closer closer = Closer.create()) {
+      List<PprofRun> runs = new ArrayList<>();
+      for (Job measured : jobs) {
+        ResultDestination to = destinations.get(runs.size());
+        listener.progress("Saved " + to.directory() + "; adding CPU and heap profiles in pprof/");
+        Job job = new Job(measured.name(), planFor(measured.plan()), measured.site());
+        runs.add(new PprofRun(job.plan(), factory.open(job, to, listener, closer), to.directory()));
+      }
+      int tests = jobs.get(0).plan().scenarios().size();
+      for (int test = 0; test < tests; test++) {
+        listener.progress("Profiling test " + (test + 1) + " of " + tests + " (not scored)");
+        for (PprofRun run : runs) {
+          run.collect(test);
+        }
+      }
+    } catch (ClusterException | IOException e) {
+      listener.warning("Profiling stopped early: " + e.getMessage());
+    }
+  }
+
+  private static Plan planFor(Plan measured) {
     Duration perTest =
         Comparators.max(MIN_TIME_PER_TEST, TOTAL_TIME.dividedBy(measured.scenarios().size()));
     return new Plan(
@@ -76,7 +108,7 @@ record PprofRun(Plan plan, Session session, Path directory) {
   }
 
   /** Profiles one test on new members, because a heap profile covers the life of a process. */
-  void collect(int index) throws ClusterException, IOException, InterruptedException {
+  private void collect(int index) throws ClusterException, IOException, InterruptedException {
     Scenario test = plan.scenarios().get(index);
     PprofCollector collector = new PprofCollector(session.time());
     Session observed = Sessions.reportingTo(session, collector);

@@ -23,7 +23,7 @@ final class QuotaWarning {
   static Optional<String> of(Job job) {
     Plan plan = job.plan();
     OptionalLong quotaBytes = LocalSettings.quotaBytes(plan.etcdArgs());
-    if (job.site() instanceof Site.Existing || quotaBytes.isEmpty() || compacts(plan)) {
+    if (!job.site().managed() || quotaBytes.isEmpty() || compacts(plan)) {
       return Optional.empty();
     }
     return plan.scenarios().stream()

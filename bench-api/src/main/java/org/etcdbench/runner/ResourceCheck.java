@@ -37,14 +37,14 @@ record ResourceCheck(
 
   static ResourceCheck of(Job job, Map<String, String> environment) {
     long memory = HostProbe.memoryBytes();
+    Site site = job.site();
+    boolean startedElsewhere = site.managed() && !site.onThisMachine();
     return new ResourceCheck(
-        !(job.site() instanceof Site.Existing),
-        job.site() instanceof Site.Local local
-            ? freeBytes(local.etcd().workRoot(environment))
+        site.managed(),
+        site.localProcesses()
+            ? freeBytes(site.processEtcd().orElseThrow().workRoot(environment))
             : OptionalLong.empty(),
-        memory == 0 || job.site() instanceof Site.Hosts
-            ? OptionalLong.empty()
-            : OptionalLong.of(memory),
+        memory == 0 || startedElsewhere ? OptionalLong.empty() : OptionalLong.of(memory),
         Runtime.getRuntime().maxMemory());
   }
 

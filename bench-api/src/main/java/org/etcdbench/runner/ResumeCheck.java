@@ -151,14 +151,15 @@ record ResumeCheck(Resumption resumed) {
   /** Checks what is known only once the clusters are prepared, such as the CPU limits. */
   void requireSameEnvironment(Job job, Session session) {
     String cluster = resumed.stored().environment().cluster();
-    // the version in an image is unknown until a member runs, so the image must be the same
-    if (job.site() instanceof Site.Containers
-        && !cluster.startsWith(session.clusters().describe())) {
-      throw resumed.refusal(
-          "it was measured on " + cluster + "; add the same --image or --etcd-version");
-    }
-    if (job.site() instanceof Site.Hosts && !cluster.startsWith(session.clusters().describe())) {
-      throw resumed.refusal("it was measured on " + cluster + "; use the same hosts and options");
+    Optional<String> sameMembers =
+        switch (job.site().kind()) {
+          // the version in an image is unknown until a member runs, so the image must be the same
+          case DOCKER -> Optional.of("add the same --image or --etcd-version");
+          case SSH -> Optional.of("use the same hosts and options");
+          case LOCAL, EXISTING, NONE -> Optional.empty();
+        };
+    if (sameMembers.isPresent() && !cluster.startsWith(session.clusters().describe())) {
+      throw resumed.refusal("it was measured on " + cluster + "; " + sameMembers.get());
     }
     List<Fingerprint.Mismatch> mismatches =
         RepeatedBenchmark.mismatches(resumed.stored(), job.plan(), session);

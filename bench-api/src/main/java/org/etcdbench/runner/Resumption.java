@@ -98,7 +98,7 @@ public final class Resumption {
   }
 
   /** An unfinished result keeps its goal unless the request says when to stop. */
-  Experiment.Run complete(Experiment.Run asked, RunProfile profile) {
+  Experiment complete(Experiment asked, RunProfile profile) {
     boolean inherits =
         asked.goal().isEmpty()
             && !profile.sets("runs")
@@ -135,40 +135,23 @@ public final class Resumption {
             .environment()
             .kindOfCluster()
             .orElseThrow(() -> refusal("it does not record where its members ran"));
-    return switch (kind.site()) {
-      case EXISTING -> {
-        if (asked instanceof Site.Existing) {
-          yield asked;
-        }
-        throw refusal(
-            "it was measured on "
-                + stored.environment().cluster()
-                + "; add --endpoints and the same access options");
-      }
-      case DOCKER -> {
-        if (asked instanceof Site.Containers containers) {
-          yield new Site.Containers(containers.factory(), security(kind, containers.security()));
-        }
-        throw refusal("its members ran in containers; add --cluster docker");
-      }
-      case SSH -> {
-        if (asked instanceof Site.Hosts hosts) {
-          yield new Site.Hosts(hosts.ssh(), etcd(hosts.etcd()), security(kind, hosts.security()));
-        }
-        throw refusal("it was measured on " + stored.environment().cluster() + "; add --hosts");
-      }
-      case LOCAL, NONE -> {
-        if (asked instanceof Site.Local local) {
-          yield new Site.Local(etcd(local.etcd()), security(kind, local.security()));
-        }
-        throw refusal(
-            "it was measured on local members; remove --endpoints, --hosts or --cluster docker");
-      }
-    };
-  }
-
-  private static EtcdSecurity security(ClusterKind kind, EtcdSecurity asked) {
-    return new EtcdSecurity(kind.tls() || asked.tls(), kind.auth() || asked.auth());
+    // a run with the loopback driver has no members, but is requested for local ones
+    ClusterKind.Site needed =
+        kind.site() == ClusterKind.Site.NONE ? ClusterKind.Site.LOCAL : kind.site();
+    if (asked.kind() != needed) {
+      String measured = "it was measured on " + stored.environment().cluster();
+      throw refusal(
+          switch (needed) {
+            case EXISTING -> measured + "; add --endpoints and the same access options";
+            case DOCKER -> "its members ran in containers; add --cluster docker";
+            case SSH -> measured + "; add --hosts";
+            case LOCAL, NONE ->
+                "it was measured on local members; remove --endpoints, --hosts or --cluster docker";
+          });
+    }
+    EtcdSecurity given = asked.security();
+    return asked.with(
+        this::etcd, new EtcdSecurity(kind.tls() || given.tls(), kind.auth() || given.auth()));
   }
 
   private LocalEtcd etcd(LocalEtcd asked) {

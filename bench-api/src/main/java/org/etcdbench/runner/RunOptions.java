@@ -51,6 +51,11 @@ public record RunOptions(
         dryRun);
   }
 
+  /** Whether another worker starts the members, announces the run and saves its result. */
+  boolean isFurtherWorker() {
+    return worker.isPresent() && worker.get().share().index() > 0;
+  }
+
   BenchResult withInvocation(BenchResult result) {
     return invocation.map(result::withInvocation).orElse(result);
   }

@@ -1,6 +1,7 @@
 package org.etcdbench.runner;
 
 import java.util.function.Supplier;
+import org.etcdbench.cluster.ClusterException;
 
 /** The request is invalid, and nothing was started. The message says how to correct it. */
 public final class RunRefusedException extends IllegalArgumentException {
@@ -24,6 +25,20 @@ public final class RunRefusedException extends IllegalArgumentException {
     try {
       return value.get();
     } catch (IllegalArgumentException e) {
+      throw because(e);
+    }
+  }
+
+  /** A check of this machine. */
+  interface Requirement {
+    void check() throws ClusterException, InterruptedException;
+  }
+
+  /** Refuses the request with the message of a requirement that is not met. */
+  static void unless(Requirement requirement) throws InterruptedException {
+    try {
+      requirement.check();
+    } catch (ClusterException e) {
       throw because(e);
     }
   }

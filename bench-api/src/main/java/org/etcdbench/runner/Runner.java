@@ -1,20 +1,15 @@
 package org.etcdbench.runner;
 
 import com.google.common.io.Closer;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.cluster.ClusterProvider;
-import org.etcdbench.cluster.DatabaseImages;
 import org.etcdbench.cluster.ListedMember;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.result.BenchResult.Status;
@@ -33,21 +28,16 @@ import org.etcdbench.core.workers.Crew;
 public final class Runner {
 
   private final RunOptions options;
-  private final Planner.Planned planned;
+  private final Planned planned;
   private final ClusterFactory clusters;
   private final LoadConsent consent;
   private final boolean pprof;
 
-  private Runner(
-      RunOptions options,
-      Planner.Planned planned,
-      ClusterFactory clusters,
-      LoadConsent consent,
-      boolean pprof) {
+  private Runner(RunOptions options, Planned planned, ClusterFactory clusters, boolean pprof) {
     this.options = options;
     this.planned = planned;
     this.clusters = clusters;
-    this.consent = consent;
+    this.consent = new LoadConsent(planned.excess(), clusters.existing(), options);
     this.pprof = pprof;
   }
 
@@ -61,9 +51,10 @@ public final class Runner {
    */
   public static Runner prepare(RunOptions options, Experiment experiment, Consumer<String> progress)
       throws ClusterException, InterruptedException {
-    if (experiment instanceof Experiment.Run run && run.resumed().isPresent()) {
-      Resumption resumed = run.resumed().get();
-      return plan(resumed.complete(options), resumed.complete(run, options.profile()), progress);
+    if (experiment.resumed().isPresent()) {
+      Resumption resumed = experiment.resumed().get();
+      return plan(
+          resumed.complete(options), resumed.complete(experiment, options.profile()), progress);
     }
     return plan(options, experiment, progress);
   }
@@ -72,7 +63,7 @@ public final class Runner {
   public static Runner prepareWithPprof(
       RunOptions options, Experiment experiment, Consumer<String> progress)
       throws ClusterException, InterruptedException {
-    if (options.site() instanceof Site.Existing || options.worker().isPresent()) {
+    if (!options.site().managed() || options.worker().isPresent()) {
       throw new RunRefusedException(
           "--pprof restarts the members with profiling enabled, so it cannot be used with an existing cluster (--endpoints) or with --worker");
     }
@@ -81,57 +72,28 @@ public final class Runner {
     if (!plan.source().script().isEmpty() || plan.drivers().contains(DriverKind.LOOPBACK)) {
       throw new RunRefusedException("--pprof cannot be used with events or the loopback driver");
     }
-    return new Runner(options, runner.planned, runner.clusters, runner.consent, true);
+    return new Runner(options, runner.planned, runner.clusters, true);
   }
 
   private static Runner plan(RunOptions options, Experiment experiment, Consumer<String> progress)
       throws ClusterException, InterruptedException {
-    if (experiment instanceof Experiment.Observe && options.profile().sets("runs")) {
-      throw new RunRefusedException(
-          "an observation cannot be repeated, because you make the changes; remove runs, and observe for longer instead");
-    }
+    experiment.check(options);
     Optional<ExistingMembers> existing =
         options.site() instanceof Site.Existing site
-            ? Optional.of(ExistingMembers.ask(site, experiment, options, progress))
+            ? Optional.of(ExistingMembers.ask(site, options, progress))
             : Optional.empty();
     ClusterFactory clusters = new ClusterFactory(options, existing);
-    Planner.Planned planned =
-        experiment instanceof Experiment.Disturb disturb && !disturb.variants().isEmpty()
-            ? new DisturbVariants(options, clusters, progress)
-                .plan(
-                    disturb.variants(),
-                    new Experiment.Disturb(disturb.allowQuorumLoss(), List.of()))
-            : new Planner(options, existing, clusters, progress).plan(experiment);
+    Planned planned = experiment.plan(new Planning(experiment, options, clusters, progress));
     planned.jobs().forEach(job -> ExistingRanges.requireSupported(job.plan(), experiment, options));
     if (options.dryRun()) {
       Fetches.of(planned.jobs(), options.environment()).forEach(progress);
     }
-    LoadConsent consent = new LoadConsent(planned.excess(), existing, experiment, options);
-    return new Runner(
-        options, withHostNotice(planned, experiment, options), clusters, consent, false);
-  }
-
-  /** Only the process that the user started asks before it logs in to hosts. */
-  private static Planner.Planned withHostNotice(
-      Planner.Planned planned, Experiment experiment, RunOptions options) {
-    boolean first =
-        Fork.of(options.environment()).isEmpty()
-            && options.worker().filter(seat -> seat.share().index() > 0).isEmpty();
-    if (!(options.site() instanceof Site.Hosts hosts) || !first) {
-      return planned;
+    boolean startedByUser = Fork.of(options.environment()).isEmpty() && !options.isFurtherWorker();
+    if (options.site().managed() && startedByUser) {
+      planned =
+          planned.withNotice(options.site().notice(planned.preview().plan(), planned.expected()));
     }
-    RunPreview preview = planned.preview();
-    Plan plan = preview.plan();
-    boolean replaces =
-        !(experiment instanceof Experiment.Capacity) && plan.source().script().isEmpty();
-    List<String> notice = new ArrayList<>(new HostPlanner(hosts).notice(preview.expected()));
-    if (replaces && plan.maxReplacements() > 0 && plan.source().runGoal().isEmpty()) {
-      Duration extra =
-          preview.expected().multipliedBy(plan.maxReplacements()).dividedBy(plan.fullRepetitions());
-      notice.add("Replacing spoiled runs can add up to " + (extra.toMinutes() + 1) + " min.");
-    }
-    return planned.with(
-        new RunPreview(preview.plans(), preview.expected(), notice, preview.warnings()));
+    return new Runner(options, planned, clusters, false);
   }
 
   /** The version of etcd-bench. Results record it with the commit of the build. */
@@ -233,7 +195,7 @@ public final class Runner {
                 : to.save(ends.get(i), listener::warning));
       }
       if (pprof && fork.isEmpty() && outcomes.stream().allMatch(Runner::savedInFull)) {
-        collectProfiles(destinations, listener);
+        PprofRun.collectAll(planned.jobs(), destinations, options, listener);
       }
       return outcomes;
     } catch (UncheckedIOException e) {
@@ -260,7 +222,15 @@ public final class Runner {
             RunListener.both(
                 RunListener.both(listener.runs(i), new PrefillNotice(listener::status)),
                 to.checkpointer(listener::warning));
-        Session session = open(clusters, job, to, listener, closer);
+        Session session = clusters.open(job, to, listener, closer);
+        // compared variants have the same targets and CPUs
+        if (i == 0) {
+          session
+              .clusters()
+              .memberCpus()
+              .flatMap(new UncheckedTargets(job.plan())::underQuota)
+              .ifPresent(listener::warning);
+        }
         to.setProvenance(Provenance.of(job, clusters.ownBinary(job, listener), ids, i, options));
         sessions.add(Sessions.reportingTo(session, runs).leading(crew));
         Optional<MemberSetup> setup = clusters.setup(job, session.clusters(), listener);
@@ -278,63 +248,5 @@ public final class Runner {
 
   private static boolean savedInFull(RunOutcome outcome) {
     return outcome.result().status() == Status.COMPLETE && outcome.directory().isPresent();
-  }
-
-  /** The results are already saved and stay valid, so a failure is only a warning. */
-  private void collectProfiles(List<ResultDestination> destinations, RunnerListener listener)
-      throws InterruptedException {
-    // the first factory's CPU limits and SSH connections are closed by now
-    ClusterFactory factory = new ClusterFactory(options, Optional.empty());
-    try (Closer closer = Closer.create()) {
-      List<PprofRun> runs = new ArrayList<>();
-      for (Job measured : planned.jobs()) {
-        ResultDestination to = destinations.get(runs.size());
-        listener.progress("Saved " + to.directory() + "; adding CPU and heap profiles in pprof/");
-        Job job = new Job(measured.name(), PprofRun.planFor(measured.plan()), measured.site());
-        runs.add(
-            new PprofRun(job.plan(), open(factory, job, to, listener, closer), to.directory()));
-      }
-      int tests = preview().plan().scenarios().size();
-      for (int test = 0; test < tests; test++) {
-        listener.progress("Profiling test " + (test + 1) + " of " + tests + " (not scored)");
-        for (PprofRun run : runs) {
-          run.collect(test);
-        }
-      }
-    } catch (ClusterException | IOException e) {
-      listener.warning("Profiling stopped early: " + e.getMessage());
-    }
-  }
-
-  /** Opens a single-process session that reports no runs. The closer releases its resources. */
-  private Session open(
-      ClusterFactory factory, Job job, ResultDestination to, RunnerListener listener, Closer closer)
-      throws ClusterException, InterruptedException {
-    ClusterProvider provider = factory.provider(job, to, listener);
-    closer.register((Closeable) provider::close);
-    provider
-        .memberCpus()
-        .flatMap(cpus -> SweepQuota.of(job.plan(), cpus))
-        .ifPresent(listener::warning);
-    // compared variants have the same targets and CPUs
-    if (job.equals(planned.jobs().get(0))) {
-      provider
-          .memberCpus()
-          .flatMap(new UncheckedTargets(job.plan())::underQuota)
-          .ifPresent(listener::warning);
-    }
-    Optional<DatabaseImages> images = factory.images(job, to, listener);
-    images.ifPresent(cache -> closer.register((Closeable) cache::close));
-    return new Session(
-        to.id(),
-        provider,
-        ToolBuild.versionWithCommit(),
-        options.time(),
-        new RunListener() {},
-        test -> options.ownTests().orElseThrow().driver(test),
-        Optional.empty(),
-        images,
-        Map.of(),
-        Optional.of(to.directory()).filter(Files::isDirectory));
   }
 }

@@ -1,7 +1,6 @@
 package org.etcdbench.runner;
 
 import java.util.Optional;
-import org.etcdbench.core.scenario.DriverKind;
 
 /**
  * Says before a run what this operating system cannot measure. Members' CPU time comes from Linux's
@@ -21,8 +20,7 @@ record SystemCheck(String osName) {
    * @throws RunRefusedException if it would lack the figures that decide
    */
   Optional<String> check(Job job) {
-    boolean localMembers =
-        job.site() instanceof Site.Local && !job.plan().drivers().contains(DriverKind.LOOPBACK);
+    boolean localMembers = job.startsMembers() && job.site().localProcesses();
     if (osName.startsWith("Linux") || !localMembers) {
       return Optional.empty();
     }

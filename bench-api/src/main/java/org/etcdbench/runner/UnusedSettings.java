@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.core.disturb.ScriptKind;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.scenario.Pairing;
@@ -50,8 +49,7 @@ final class UnusedSettings {
             .flatMap(test -> Stream.concat(Stream.of(test), test.kinds().stream()))
             .distinct()
             .toList();
-    boolean resumed = experiment instanceof Experiment.Run run && run.resumed().isPresent();
-    boolean ownFile = !resumed && !translated && !profile.isBuiltIn();
+    boolean ownFile = experiment.resumed().isEmpty() && !translated && !profile.isBuiltIn();
     this.given =
         profile.statedValues().stream()
             .filter(
@@ -65,31 +63,17 @@ final class UnusedSettings {
   private static Set<RunKind> kinds(Experiment experiment, Job job) {
     Plan plan = job.plan();
     Set<RunKind> kinds = EnumSet.noneOf(RunKind.class);
-    if (experiment instanceof Experiment.Capacity) {
-      kinds.add(RunKind.CAPACITY);
-    } else if (experiment instanceof Experiment.Observe) {
-      kinds.add(RunKind.OBSERVATION);
-    } else if (experiment instanceof Experiment.Disturb || ScriptKind.ofRun(plan).isPresent()) {
-      kinds.add(RunKind.EVENTS);
-    } else if (experiment instanceof Experiment.Run run) {
-      run.goal()
-          .or(plan.source()::runGoal)
-          .ifPresent(
-              goal ->
-                  kinds.add(goal.targetPct().isPresent() ? RunKind.PRECISION : RunKind.TIME_LIMIT));
-    } else {
-      kinds.add(RunKind.COMPARISON);
-      plan.source().runGoal().ifPresent(goal -> kinds.add(RunKind.TIME_LIMIT));
-    }
+    kinds.addAll(experiment.kinds(plan));
     Stream<Scenario> saturating = plan.scenarios().stream().filter(Scenario::saturates);
     if (saturating.map(Scenario::members).distinct().count() < 2) {
       kinds.add(RunKind.NO_SIZE_COMPARISON);
     }
-    kinds.add(
-        job.site() instanceof Site.Existing ? RunKind.EXISTING_CLUSTER : RunKind.MANAGED_MEMBERS);
-    if (job.site() instanceof Site.Hosts) {
-      kinds.add(RunKind.HOSTS);
-    }
+    kinds.addAll(
+        switch (job.site().kind()) {
+          case EXISTING -> Set.of(RunKind.EXISTING_CLUSTER);
+          case SSH -> Set.of(RunKind.MANAGED_MEMBERS, RunKind.HOSTS);
+          case LOCAL, DOCKER, NONE -> Set.of(RunKind.MANAGED_MEMBERS);
+        });
     if (plan.scenarios().stream().anyMatch(Scenario::custom)) {
       kinds.add(RunKind.CUSTOM_CODE);
     }

@@ -111,11 +111,15 @@ record WorkerCoordinator(
       throw new RunRefusedException(
           "--worker: workers need a running etcd cluster to coordinate; specify --endpoints or --rendezvous");
     }
-    boolean open =
-        job.site() instanceof Site.Local local
-            && local.security().equals(EtcdSecurity.NONE)
-            && plan.security().equals(EtcdSecurity.NONE);
-    if (existing.isEmpty() && !open && !(job.site() instanceof Site.Hosts)) {
+    boolean reachable =
+        switch (job.site().kind()) {
+          case EXISTING, SSH -> true;
+          case LOCAL ->
+              job.site().security().equals(EtcdSecurity.NONE)
+                  && plan.security().equals(EtcdSecurity.NONE);
+          case DOCKER, NONE -> false;
+        };
+    if (!reachable) {
       throw new RunRefusedException(
           "--worker: other workers cannot connect to members that worker 1 starts in containers or with --tls or --auth; start the cluster first and specify --endpoints");
     }

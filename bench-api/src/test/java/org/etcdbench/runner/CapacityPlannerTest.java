@@ -20,7 +20,7 @@ class CapacityPlannerTest {
   private List<Scenario> searches(String keys, String... overrides) {
     RunProfile profile = TestProfiles.of("{ slo: p50<1s, " + keys + " }", overrides);
     return new CapacityPlanner(new Experiment.Capacity(Effort.QUICK, null, null))
-        .plan(profile.plan(MemberNames.ours()), InFlightLimits.of(profile), warnings::add)
+        .searches(profile.plan(MemberNames.ours()), InFlightLimits.of(profile), warnings::add)
         .plan()
         .scenarios();
   }

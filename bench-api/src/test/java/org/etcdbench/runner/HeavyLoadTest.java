@@ -19,7 +19,7 @@ class HeavyLoadTest {
 
   private static List<String> observed(RunProfile profile) {
     return HeavyLoad.concurrent(
-        Planner.observing(profile, OBSERVED).plan(MemberNames.ours()), OBSERVED);
+        new ObservePlanner(OBSERVED).adapt(profile).plan(MemberNames.ours()), OBSERVED);
   }
 
   @ParameterizedTest

@@ -148,7 +148,7 @@ class LoadNoticeTest {
   private static CapacityPlan search(
       Effort effort, @Nullable Double atLeast, @Nullable Double most, String targets) {
     return new CapacityPlanner(new Experiment.Capacity(effort, atLeast, most))
-        .plan(
+        .searches(
             TestProfiles.plan(
                 "{ slo: [" + targets + "], scenarios: [{ operation: [put, range] }] }"),
             new InFlightLimits(Optional.empty(), List.of()),

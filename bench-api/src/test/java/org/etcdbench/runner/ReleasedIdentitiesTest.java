@@ -69,7 +69,7 @@ class ReleasedIdentitiesTest {
   private static List<Scenario> searches(RunProfile profile) {
     RunProfile targeted = profile.with("slo", Slo.parse("p50<1s").text());
     return new CapacityPlanner(new Experiment.Capacity(Effort.QUICK, null, 500.0))
-        .plan(plan(targeted), InFlightLimits.of(targeted), warning -> {})
+        .searches(plan(targeted), InFlightLimits.of(targeted), warning -> {})
         .plan()
         .scenarios();
   }

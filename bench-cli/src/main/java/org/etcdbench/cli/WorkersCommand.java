@@ -2,6 +2,7 @@ package org.etcdbench.cli;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +25,6 @@ import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.text.TextFile;
 import org.etcdbench.core.util.ShellWords;
 import org.etcdbench.core.workers.Crew;
-import org.etcdbench.runner.Experiment;
 import org.etcdbench.runner.LoadConsent;
 import org.etcdbench.runner.RunProfile;
 import org.etcdbench.runner.Safety;
@@ -194,7 +194,7 @@ final class WorkersCommand implements Runnable {
     Optional<String> reason =
         LoadConsent.missingForJob(
             chosen,
-            command.equals("disturb") ? observation(job) : new Experiment.Run(),
+            command.equals("disturb") ? Optional.of(observation(job)) : Optional.empty(),
             consent ? safety.withConsent() : safety,
             endpoints.split(Options.COMMA, -1).length);
     if (reason.isPresent()) {
@@ -205,9 +205,9 @@ final class WorkersCommand implements Runnable {
     }
   }
 
-  private static Experiment observation(ParseResult job) {
+  private static Duration observation(ParseResult job) {
     String length = job.commandSpec().findOption("--time").getValue();
-    return new Experiment.Observe(Options.read("--time", () -> Durations.parse(length)));
+    return Options.read("--time", () -> Durations.parse(length));
   }
 
   private List<String> arguments(String named) {

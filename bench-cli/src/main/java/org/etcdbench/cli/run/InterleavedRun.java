@@ -22,7 +22,6 @@ import org.etcdbench.core.disturb.ScriptKind;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.MemberCpus;
-import org.etcdbench.core.scenario.Pairing;
 import org.etcdbench.core.util.ShellWords;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.report.compare.ComparedKey;
@@ -46,7 +45,6 @@ import org.etcdbench.runner.GateRunner;
 import org.etcdbench.runner.RunOutcome;
 import org.etcdbench.runner.RunProfile;
 import org.etcdbench.runner.Runner;
-import org.etcdbench.runner.Site;
 
 /**
  * Runs a profile on interleaved variants, saves a result for each, and reports regressions against
@@ -103,7 +101,7 @@ final class InterleavedRun {
       for (int i = 0; i < names.size(); i++) {
         out.println("# " + names.get(i));
         Plan plan = runner.preview().plans().get(i);
-        DryRun.printVariant(plan, sideBySide(plan, compared.get(i).site()), out);
+        DryRun.printVariant(plan, compared.get(i).site().runsSideBySide(plan), out);
       }
       return ExitCode.OK;
     }
@@ -124,7 +122,7 @@ final class InterleavedRun {
     Plan first = plans.get(0);
     int fewest = plans.stream().mapToInt(Plan::runs).min().orElseThrow();
     // runs that are compared in pairs need no rank test
-    boolean paired = sideBySide(first, base.site()) && fewest >= LogEstimate.MIN_RUNS;
+    boolean paired = base.site().runsSideBySide(first) && fewest >= LogEstimate.MIN_RUNS;
     // all tests share their runs, unless some are replaced
     if (paired
         || plans.stream()
@@ -246,10 +244,6 @@ final class InterleavedRun {
               new InterleavedView(Summary.of(comparison, pair), decision, allUsable), pair);
     }
     out.println();
-  }
-
-  private static boolean sideBySide(Plan plan, Site site) {
-    return plan.machine().pairing() == Pairing.SIDE_BY_SIDE && site instanceof Site.Local;
   }
 
   private static boolean sideBySide(BenchResult result) {
