@@ -119,21 +119,8 @@ record DroppedRuns(BenchResult stored, int keptRuns) {
   /** The run without the effects of an early end. */
   private static RunResult sound(RunResult run) {
     RunEnding ending = new RunEnding(run);
-    return new RunResult(
-        run.run(),
-        run.position(),
-        run.startedAt(),
-        run.keyPrefix(),
-        run.pinned(),
-        run.before(),
-        run.after(),
-        ending.wholeIterations(),
-        run.observed(),
-        ending.otherFindings(),
-        run.sharedCluster(),
-        run.workers(),
-        run.hosts(),
-        null);
+    return run.with(ending.wholeIterations(), run.observed(), ending.otherFindings())
+        .replacing(List.of());
   }
 
   private static boolean isAboutCluster(Finding finding) {

@@ -15,7 +15,6 @@ import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.run.Session;
 import org.etcdbench.core.run.benchmark.Benchmark;
-import org.etcdbench.core.run.scenario.Sessions;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.Scenario;
@@ -111,7 +110,7 @@ record PprofRun(Plan plan, Session session, Path directory) {
   private void collect(int index) throws ClusterException, IOException, InterruptedException {
     Scenario test = plan.scenarios().get(index);
     PprofCollector collector = new PprofCollector(session.time());
-    Session observed = Sessions.reportingTo(session, collector);
+    Session observed = session.reportingTo(collector);
     Benchmark.End end = new Benchmark(plan.with(List.of(test)), observed, null).run();
     if (end.result().status() == BenchResult.Status.INTERRUPTED || Thread.interrupted()) {
       throw new InterruptedException();

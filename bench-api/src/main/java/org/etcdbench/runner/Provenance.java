@@ -2,7 +2,6 @@ package org.etcdbench.runner;
 
 import java.util.List;
 import java.util.Optional;
-import org.etcdbench.cluster.binary.EtcdBinaries;
 import org.etcdbench.cluster.binary.EtcdBinary;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.PairSide;
@@ -38,9 +37,7 @@ record Provenance(Optional<String> gitSha, Optional<PairSide> pair) {
   }
 
   static Optional<String> gitSha(EtcdBinary etcd, RunOptions options) throws InterruptedException {
-    return EtcdBinaries.of(
-            options.environment(), EtcdBinaries.defaultCacheDir(options.environment()), line -> {})
-        .gitSha(etcd);
+    return LocalEtcd.binaries(options.environment(), line -> {}).gitSha(etcd);
   }
 
   BenchResult addTo(BenchResult result) {

@@ -193,8 +193,7 @@ final class ResultCheckpointer implements RunListener {
 
   private void checkpoint(RunResult run, BenchResult soFar) {
     long beganNs = time.nanoTime();
-    boolean last =
-        run.findings().stream().anyMatch(finding -> finding.code() == Finding.Code.INTERRUPTED);
+    boolean last = run.has(Finding.Code.INTERRUPTED);
     // a checkpoint must not include a run whose logs are incomplete
     if (failure != null || (beganNs - nextNs < 0 && !last)) {
       return;

@@ -7,7 +7,6 @@ import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.Session;
 import org.etcdbench.core.run.benchmark.RepeatedBenchmark;
-import org.etcdbench.core.run.scenario.Sessions;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
@@ -61,7 +60,7 @@ final class RunSchedule implements RepeatedBenchmark.Schedule, RunListener {
 
   /** Returns a session that also tells this schedule when its runs start. */
   Session timing(Session session) {
-    return Sessions.reportingTo(session, RunListener.both(session.listener(), this));
+    return session.reportingTo(RunListener.both(session.listener(), this));
   }
 
   /** Returns this schedule, but with each decision reported to a listener. */

@@ -17,7 +17,6 @@ import org.etcdbench.core.result.MemberSetup;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.Session;
 import org.etcdbench.core.run.benchmark.Benchmark;
-import org.etcdbench.core.run.scenario.Sessions;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.workers.Crew;
 
@@ -232,7 +231,7 @@ public final class Runner {
               .ifPresent(listener::warning);
         }
         to.setProvenance(Provenance.of(job, clusters.ownBinary(job, listener), ids, i, options));
-        sessions.add(Sessions.reportingTo(session, runs).leading(crew));
+        sessions.add(session.reportingTo(runs).leading(crew));
         Optional<MemberSetup> setup = clusters.setup(job, session.clusters(), listener);
         setup.ifPresent(to::setSetup);
         if (job.resumed().isPresent()) {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import org.etcdbench.cluster.Cluster;
 import org.etcdbench.cluster.ClusterException;
-import org.etcdbench.cluster.ClusterProvider;
 import org.etcdbench.cluster.ClusterRequest;
 import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.plan.Plan;
@@ -17,7 +16,6 @@ import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityResult.End;
 import org.etcdbench.core.result.CapacityTrial;
-import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.SharedCluster;
 import org.etcdbench.core.run.RunListener;
@@ -39,7 +37,6 @@ import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
-import org.etcdbench.core.verdict.Judge;
 import org.etcdbench.core.verdict.RunEnding;
 
 /**
@@ -56,7 +53,6 @@ public final class CapacityBenchmark {
   private final CapacityPlan capacity;
   private final Plan plan;
   private final Session session;
-  private final ClusterProvider clusters;
   private final Time time;
   private final RunListener runs;
   private final CapacityListener listener;
@@ -75,15 +71,10 @@ public final class CapacityBenchmark {
     this.capacity = capacity;
     this.plan = capacity.plan();
     this.session = session;
-    this.clusters = session.clusters();
     this.time = session.time();
     this.runs = session.listener();
     this.listener = listener;
-    boolean equalMembers = clusters.memberCpus().flatMap(MemberCpus::equalShare).isPresent();
-    this.rows =
-        new MeasuredRows(
-            new Judge(plan.maxErrorPct(), equalMembers, plan.generatorWarmup().isZero()),
-            List.of());
+    this.rows = MeasuredRows.of(plan, session.clusters().memberCpus(), List.of());
   }
 
   /** Runs all searches. If interrupted, returns the results so far. */

@@ -38,24 +38,28 @@ public record Session(
     rangeBytes = Map.copyOf(rangeBytes);
   }
 
+  /** Returns a copy that gets its clusters from another provider. */
+  public Session on(ClusterProvider other) {
+    return copy(other, listener, crew, rangeBytes);
+  }
+
+  public Session reportingTo(RunListener other) {
+    return copy(clusters, other, crew, rangeBytes);
+  }
+
   /** Returns a copy that leads the given workers, if any. */
   public Session leading(Optional<Crew> workers) {
-    return new Session(
-        id,
-        clusters,
-        toolVersion,
-        time,
-        listener,
-        ownDrivers,
-        workers,
-        images,
-        rangeBytes,
-        directory);
+    return copy(clusters, listener, workers, rangeBytes);
   }
 
   /** Returns a copy with the given {@link #rangeBytes}. */
   public Session withRangeBytes(Map<String, Long> measured) {
+    return copy(clusters, listener, crew, measured);
+  }
+
+  private Session copy(
+      ClusterProvider provider, RunListener to, Optional<Crew> workers, Map<String, Long> sizes) {
     return new Session(
-        id, clusters, toolVersion, time, listener, ownDrivers, crew, images, measured, directory);
+        id, provider, toolVersion, time, to, ownDrivers, workers, images, sizes, directory);
   }
 }

@@ -57,6 +57,12 @@ public record RunResult(
   public RunResult with(Finding finding) {
     List<Finding> more = new ArrayList<>(findings);
     more.add(finding);
+    return with(iterations, observed, more);
+  }
+
+  /** Returns a copy with other measurements and findings. */
+  public RunResult with(
+      List<IterationResult> iterations, @Nullable Observations observed, List<Finding> findings) {
     return new RunResult(
         run,
         position,
@@ -67,7 +73,7 @@ public record RunResult(
         after,
         iterations,
         observed,
-        more,
+        findings,
         sharedCluster,
         workers,
         hosts,
@@ -76,63 +82,29 @@ public record RunResult(
 
   /** Returns a copy that records the run's position on a shared cluster. */
   public RunResult on(SharedCluster shared) {
-    return new RunResult(
-        run,
-        position,
-        startedAt,
-        keyPrefix,
-        pinned,
-        before,
-        after,
-        iterations,
-        observed,
-        findings,
-        shared,
-        workers,
-        hosts,
-        replaced);
+    return withContext(shared, workers, hosts, replaced);
   }
 
   /** Returns a copy with the per-worker results; pass empty for a single process. */
   public RunResult by(Optional<WorkerResults> senders) {
-    return new RunResult(
-        run,
-        position,
-        startedAt,
-        keyPrefix,
-        pinned,
-        before,
-        after,
-        iterations,
-        observed,
-        findings,
-        sharedCluster,
-        senders.orElse(null),
-        hosts,
-        replaced);
+    return withContext(sharedCluster, senders.orElse(null), hosts, replaced);
   }
 
   /** Returns a copy with the members' hosts; an empty list clears them. */
   public RunResult at(List<MemberHost> placement) {
-    return new RunResult(
-        run,
-        position,
-        startedAt,
-        keyPrefix,
-        pinned,
-        before,
-        after,
-        iterations,
-        observed,
-        findings,
-        sharedCluster,
-        workers,
-        placement.isEmpty() ? null : placement,
-        replaced);
+    return withContext(sharedCluster, workers, placement.isEmpty() ? null : placement, replaced);
   }
 
   /** Returns a copy that records the spoiled runs it replaces. */
   public RunResult replacing(List<ReplacedRun> spoiled) {
+    return withContext(sharedCluster, workers, hosts, spoiled);
+  }
+
+  private RunResult withContext(
+      @Nullable SharedCluster sharedCluster,
+      @Nullable WorkerResults workers,
+      @Nullable List<MemberHost> hosts,
+      @Nullable List<ReplacedRun> replaced) {
     return new RunResult(
         run,
         position,
@@ -147,7 +119,12 @@ public record RunResult(
         sharedCluster,
         workers,
         hosts,
-        spoiled);
+        replaced);
+  }
+
+  /** Returns whether the run has a finding with this code. */
+  public boolean has(Finding.Code code) {
+    return findings.stream().anyMatch(finding -> finding.code() == code);
   }
 
   /** The spoiled runs that this one replaces, oldest first; may be empty. */

@@ -18,7 +18,6 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
-import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.run.OneCpuListener;
@@ -34,7 +33,6 @@ import org.etcdbench.core.run.scenario.MeasuredRun;
 import org.etcdbench.core.run.scenario.Sessions;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
-import org.etcdbench.core.verdict.Judge;
 import org.etcdbench.core.verdict.RunEnding;
 import org.etcdbench.core.workers.Crew;
 import org.jspecify.annotations.Nullable;
@@ -77,11 +75,7 @@ public final class Benchmark {
     this.clusters = session.clusters();
     this.time = session.time();
     this.listener = session.listener();
-    boolean equalMembers = clusters.memberCpus().flatMap(MemberCpus::equalShare).isPresent();
-    this.rows =
-        new MeasuredRows(
-            new Judge(plan.maxErrorPct(), equalMembers, plan.generatorWarmup().isZero()),
-            plan.scenarios());
+    this.rows = MeasuredRows.of(plan, clusters.memberCpus(), plan.scenarios());
     Optional<ClusterProvider> oneCpu = PlannedRuns.oneCpuClusters(plan, session);
     this.repetitions = PlannedRuns.of(plan, session, oneCpu);
     this.pool = new ClusterPool(session, oneCpu, plan.freshMembers());

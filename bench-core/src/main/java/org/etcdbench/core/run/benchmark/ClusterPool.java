@@ -18,7 +18,6 @@ import org.etcdbench.core.run.Session;
 import org.etcdbench.core.run.checks.Reusable;
 import org.etcdbench.core.run.prefill.InitialData;
 import org.etcdbench.core.run.scenario.HeldCluster;
-import org.etcdbench.core.run.scenario.Sessions;
 import org.etcdbench.core.scenario.DriverKind;
 import org.jspecify.annotations.Nullable;
 
@@ -94,7 +93,7 @@ final class ClusterPool {
     InitialData data = InitialData.of(List.of(entry.scenario()), List.of());
     HeldCluster held =
         HeldCluster.open(
-            entry.oneCpu() ? Sessions.on(session, oneCpu.orElseThrow()) : session,
+            entry.oneCpu() ? session.on(oneCpu.orElseThrow()) : session,
             new ClusterRequest(
                 entry.scenario().members(), name, entry.run(), entry.unlimited(), false),
             data);

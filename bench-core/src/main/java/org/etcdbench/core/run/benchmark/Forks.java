@@ -9,14 +9,12 @@ import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.Environment;
-import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.SharedCluster;
 import org.etcdbench.core.run.Session;
 import org.etcdbench.core.run.scenario.MeasuredRows;
-import org.etcdbench.core.verdict.Judge;
 
 /**
  * Merges repetitions that ran in separate processes. Forking averages out differences in JIT
@@ -81,12 +79,7 @@ public final class Forks {
 
   /** The rows of results that were measured one after the other. */
   static MeasuredRows merged(Plan plan, Environment environment, List<BenchResult> repetitions) {
-    boolean equalMembers =
-        environment.sharesOfMembers().flatMap(MemberCpus::equalShare).isPresent();
-    MeasuredRows rows =
-        new MeasuredRows(
-            new Judge(plan.maxErrorPct(), equalMembers, plan.generatorWarmup().isZero()),
-            plan.scenarios());
+    MeasuredRows rows = MeasuredRows.of(plan, environment.sharesOfMembers(), plan.scenarios());
     int position = 0;
     int clusters = 0;
     for (BenchResult repetition : repetitions) {

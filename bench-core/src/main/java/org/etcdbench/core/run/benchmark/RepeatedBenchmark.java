@@ -131,8 +131,7 @@ public final class RepeatedBenchmark {
             repetitions.runs(repetition, before + expectedHere),
             part ->
                 result(Stream.concat(parts.stream(), Stream.of(part)).toList(), Status.PARTIAL));
-    return new Benchmark(plan, Sessions.reportingTo(session, listener), repetition, replacements)
-        .run();
+    return new Benchmark(plan, session.reportingTo(listener), repetition, replacements).run();
   }
 
   /**

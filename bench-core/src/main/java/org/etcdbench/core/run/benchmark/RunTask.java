@@ -67,7 +67,7 @@ final class RunTask {
           new ClusterEdges(taken.cluster(), session.time(), taken.left(), reusesCluster());
       MeasuredRun run =
           Sessions.execute(
-              Sessions.reportingTo(session, listener),
+              session.reportingTo(listener),
               plan,
               entry.scenario(),
               entry.run(),
@@ -97,9 +97,7 @@ final class RunTask {
 
   /** Whether the run failed or was interrupted. */
   boolean endedEarly() {
-    return measured == null
-        || measured.run().findings().stream()
-            .anyMatch(finding -> finding.code() == Finding.Code.INTERRUPTED);
+    return measured == null || measured.run().has(Finding.Code.INTERRUPTED);
   }
 
   /** Returns the measurements; empty if the run failed. */

@@ -46,21 +46,10 @@ final class SharedMachine {
   }
 
   private static RunResult apportioned(RunResult run, double share, double otherRunsPct) {
-    return new RunResult(
-        run.run(),
-        run.position(),
-        run.startedAt(),
-        run.keyPrefix(),
-        run.pinned(),
-        run.before(),
-        run.after(),
+    return run.with(
         run.iterations().stream().map(iteration -> apportioned(iteration, share)).toList(),
         run.observations().map(seen -> withOtherRuns(seen, otherRunsPct)).orElse(null),
-        run.findings(),
-        run.sharedCluster(),
-        run.workers(),
-        run.hosts(),
-        run.replaced());
+        run.findings());
   }
 
   private static IterationResult apportioned(IterationResult iteration, double share) {

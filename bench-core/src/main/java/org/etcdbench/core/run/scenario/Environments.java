@@ -105,8 +105,7 @@ record Environments(ClusterProvider clusters, List<DriverKind> drivers, String t
   }
 
   private static String tlsProvider(RunResult run) {
-    boolean fellBack =
-        run.findings().stream().anyMatch(finding -> finding.code() == Finding.Code.TLS_FALLBACK);
+    boolean fellBack = run.has(Finding.Code.TLS_FALLBACK);
     return (fellBack ? TlsProvider.JDK : TlsProvider.BORINGSSL).name().toLowerCase(Locale.ROOT);
   }
 

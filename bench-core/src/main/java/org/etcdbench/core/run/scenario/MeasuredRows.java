@@ -12,8 +12,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.result.DroppedRun;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
@@ -44,6 +46,13 @@ public final class MeasuredRows {
       runs.put(scenario, new ArrayList<>());
       scenario.parts().forEach(part -> runs.put(part, new ArrayList<>()));
     }
+  }
+
+  /** Creates empty rows for these tests, judged by the rules of a plan. */
+  public static MeasuredRows of(Plan plan, Optional<MemberCpus> cpus, List<Scenario> scenarios) {
+    boolean equalMembers = cpus.flatMap(MemberCpus::equalShare).isPresent();
+    return new MeasuredRows(
+        new Judge(plan.maxErrorPct(), equalMembers, plan.generatorWarmup().isZero()), scenarios);
   }
 
   private List<RunResult> changing(Scenario scenario) {

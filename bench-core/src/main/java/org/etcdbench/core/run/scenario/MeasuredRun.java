@@ -22,7 +22,7 @@ public record MeasuredRun(RunResult run, List<RunResult> parts) {
   public boolean fellBehind() {
     return run.fellBehind()
         || parts.stream().anyMatch(RunResult::fellBehind)
-        || run.findings().stream().anyMatch(finding -> finding.code() == Finding.Code.OVERLOADED);
+        || run.has(Finding.Code.OVERLOADED);
   }
 
   public MeasuredRun with(Finding finding) {

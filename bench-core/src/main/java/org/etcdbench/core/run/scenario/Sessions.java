@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.List;
 import org.etcdbench.cluster.Cluster;
 import org.etcdbench.cluster.ClusterException;
-import org.etcdbench.cluster.ClusterProvider;
 import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.plan.FreshMembers;
 import org.etcdbench.core.plan.Plan;
@@ -13,7 +12,6 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.Session;
 import org.etcdbench.core.run.guard.OutOfMemory;
 import org.etcdbench.core.scenario.Scenario;
@@ -22,35 +20,6 @@ import org.etcdbench.core.util.SpillFile;
 /** Operations on a {@link Session} that all kinds of benchmark share. */
 public final class Sessions {
   private Sessions() {}
-
-  public static Session reportingTo(Session session, RunListener other) {
-    return new Session(
-        session.id(),
-        session.clusters(),
-        session.toolVersion(),
-        session.time(),
-        other,
-        session.ownDrivers(),
-        session.crew(),
-        session.images(),
-        session.rangeBytes(),
-        session.directory());
-  }
-
-  /** Returns a copy that gets its clusters from another provider. */
-  public static Session on(Session session, ClusterProvider clusters) {
-    return new Session(
-        session.id(),
-        clusters,
-        session.toolVersion(),
-        session.time(),
-        session.listener(),
-        session.ownDrivers(),
-        session.crew(),
-        session.images(),
-        session.rangeBytes(),
-        session.directory());
-  }
 
   /**
    * Executes one run on a running cluster.

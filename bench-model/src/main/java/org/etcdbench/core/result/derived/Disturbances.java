@@ -102,23 +102,12 @@ public final class Disturbances {
 
   /** Applies a change to the measured windows of a run. */
   private static RunResult changed(RunResult run, UnaryOperator<IterationResult> change) {
-    return new RunResult(
-        run.run(),
-        run.position(),
-        run.startedAt(),
-        run.keyPrefix(),
-        run.pinned(),
-        run.before(),
-        run.after(),
+    return run.with(
         run.iterations().stream()
             .map(one -> one.kind() == IterationResult.Kind.MEASUREMENT ? change.apply(one) : one)
             .toList(),
         run.observed(),
-        run.findings(),
-        run.sharedCluster(),
-        run.workers(),
-        run.hosts(),
-        run.replaced());
+        run.findings());
   }
 
   private static IterationResult with(
