@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.etcdbench.cluster.binary.EtcdBinaries;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.MemberSetup;
@@ -19,6 +18,7 @@ import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.benchmark.Benchmark;
+import org.etcdbench.core.run.benchmark.Failures;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.report.summary.ResumeCommand;
 
@@ -116,13 +116,9 @@ final class ResultDestination implements Closeable {
   /** The result up to the failed write; empty if no run ended. The last checkpoint is kept. */
   Optional<RunOutcome> abandon(UncheckedIOException failure) {
     IOException cause = Objects.requireNonNull(failure.getCause());
-    Optional<String> cleanupFailures =
-        Stream.of(failure.getSuppressed())
-            .map(Throwable::getMessage)
-            .reduce((first, next) -> first + "; " + next);
     return checkpointer
         .flatMap(ResultCheckpointer::latest)
-        .map(soFar -> notSaved(described(failed(soFar)), cleanupFailures, cause));
+        .map(soFar -> notSaved(described(failed(soFar)), Failures.leftBehind(failure), cause));
   }
 
   private static BenchResult failed(BenchResult soFar) {

@@ -21,6 +21,7 @@ import org.etcdbench.core.result.SharedCluster;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.Session;
 import org.etcdbench.core.run.benchmark.Benchmark;
+import org.etcdbench.core.run.benchmark.Failures;
 import org.etcdbench.core.run.checks.ClusterEdges;
 import org.etcdbench.core.run.guard.OutOfMemory;
 import org.etcdbench.core.run.prefill.InitialData;
@@ -47,7 +48,6 @@ public final class CapacityBenchmark {
   /** On managed members, a search begins at this share of the closed-loop throughput. */
   private static final double GUESS_SHARE = 0.6;
 
-  private static final String INTERRUPTED = "the search was interrupted";
   private static final Duration CLOSED = Duration.ofSeconds(5);
 
   private final CapacityPlan capacity;
@@ -98,15 +98,8 @@ public final class CapacityBenchmark {
         }
       }
       return new Benchmark.End(result(startedAt, Status.COMPLETE), null);
-    } catch (InterruptedException e) {
-      return new Benchmark.End(result(startedAt, Status.INTERRUPTED), HeldCluster.leftBehind(e));
-    } catch (ClusterException e) {
-      String left = HeldCluster.leftBehind(e);
-      // an interrupted RPC also throws ClusterException
-      return Thread.interrupted()
-          ? new Benchmark.End(result(startedAt, Status.INTERRUPTED), left)
-          : new Benchmark.End(
-              result(startedAt, Status.FAILED), e.getMessage() + (left == null ? "" : "; " + left));
+    } catch (ClusterException | InterruptedException e) {
+      return Failures.end(e, status -> result(startedAt, status));
     }
   }
 
@@ -118,24 +111,14 @@ public final class CapacityBenchmark {
           plan.with(plan.scenarios().stream().map(RecoveryProbe::atFullSpeed).distinct().toList()),
           session,
           CodeWarmup.LONGEST);
-    }
-    if (!warm && GeneratorWarmup.apart(plan, session, data)) {
-      warm = true;
+      warm = GeneratorWarmup.apart(plan, session, data);
     }
     HeldCluster held =
         HeldCluster.open(
             session,
             new ClusterRequest(test.members(), test.id() + ".s" + search, search, false, false),
             data);
-    CapacityResult result;
-    try {
-      result = search(test, search, held, startedAt);
-    } catch (ClusterException | InterruptedException | RuntimeException e) {
-      held.closeAfter(e);
-      throw e;
-    } catch (OutOfMemoryError e) {
-      throw held.closeAfter(e);
-    }
+    CapacityResult result = held.closeOnFailure(() -> search(test, search, held, startedAt));
     held.close();
     return result;
   }
@@ -143,7 +126,10 @@ public final class CapacityBenchmark {
   private CapacityResult search(Scenario test, int search, HeldCluster held, Instant startedAt)
       throws ClusterException, InterruptedException {
     Cluster cluster = held.cluster();
-    warmUp(cluster, test.members());
+    if (!warm) {
+      warm = true;
+      GeneratorWarmup.before(plan, session, cluster, test.members());
+    }
     if (position == 0) {
       PreLoadProbe.require(cluster, plan, time);
     }
@@ -196,20 +182,10 @@ public final class CapacityBenchmark {
   private static RateTrials.Ended execute(RateTrials trials, Search rates) {
     try {
       return trials.run(rates);
-    } catch (InterruptedException e) {
-      return new RateTrials.Ended(End.INTERRUPTED, INTERRUPTED);
-    } catch (ClusterException e) {
-      // an interrupted RPC also throws ClusterException
-      return Thread.interrupted()
-          ? new RateTrials.Ended(End.INTERRUPTED, INTERRUPTED)
+    } catch (ClusterException | InterruptedException e) {
+      return Failures.isInterruption(e)
+          ? new RateTrials.Ended(End.INTERRUPTED, "the search was interrupted")
           : new RateTrials.Ended(End.FAILED, String.valueOf(e.getMessage()));
-    }
-  }
-
-  private void warmUp(Cluster cluster, int members) throws ClusterException, InterruptedException {
-    if (!warm) {
-      warm = true;
-      GeneratorWarmup.before(plan, session, cluster, members);
     }
   }
 

@@ -15,6 +15,7 @@ import org.etcdbench.cluster.metrics.MetricsTarget;
 import org.etcdbench.core.observe.PauseMeter;
 import org.etcdbench.core.observe.Trouble;
 import org.etcdbench.core.plan.Plan;
+import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.DisturbResult;
@@ -28,6 +29,7 @@ import org.etcdbench.core.result.StorageRun;
 import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.core.run.Session;
 import org.etcdbench.core.run.benchmark.Benchmark;
+import org.etcdbench.core.run.benchmark.Failures;
 import org.etcdbench.core.run.checks.ClusterEdges;
 import org.etcdbench.core.run.checks.ClusterFindings;
 import org.etcdbench.core.run.guard.GuardMonitor;
@@ -64,9 +66,6 @@ final class DisturbedRun {
   private @Nullable WriteAudit audit;
   private @Nullable LeaseAudit leaseAudit;
   private boolean interrupted;
-
-  /** The members of an existing cluster that could not serve requests when the load ended. */
-  private List<String> down = List.of();
 
   /**
    * A cluster under load.
@@ -145,7 +144,6 @@ final class DisturbedRun {
   /** Opens a cluster with the given name and measures it. */
   Benchmark.End run(String name) {
     Instant startedAt = time.now();
-    String failure = null;
     try {
       InitialData data = InitialData.of(plan.scenarios(), changes.keys());
       if (turn.ordinal() == 1) {
@@ -160,37 +158,26 @@ final class DisturbedRun {
               new ClusterRequest(plan.sizes().get(0), name, turn.run(), false, changes.grows()),
               data),
           warm);
-    } catch (InterruptedException e) {
-      interrupted = true;
-      failure = HeldCluster.leftBehind(e);
-    } catch (ClusterException e) {
-      String left = HeldCluster.leftBehind(e);
-      // an interrupted RPC also throws ClusterException
-      boolean byInterruption = Thread.interrupted();
-      interrupted |= byInterruption;
-      failure = byInterruption ? left : e.getMessage() + (left == null ? "" : "; " + left);
+      return new Benchmark.End(result(startedAt, Status.COMPLETE), null);
+    } catch (ClusterException | InterruptedException e) {
+      return Failures.end(e, status -> result(startedAt, status));
     }
-    Status status =
-        interrupted ? Status.INTERRUPTED : failure == null ? Status.COMPLETE : Status.FAILED;
-    return new Benchmark.End(
-        Sessions.result(session, plan, startedAt, status, rows)
-            .withDisturbance(new DisturbResult(steps, audit, storage, leaseAudit)),
-        failure);
+  }
+
+  /** A load that Ctrl-C ended stays interrupted, whatever happens in its audit and cleanup. */
+  private BenchResult result(Instant startedAt, Status status) {
+    return Sessions.result(
+            session, plan, startedAt, interrupted ? Status.INTERRUPTED : status, rows)
+        .withDisturbance(new DisturbResult(steps, audit, storage, leaseAudit));
   }
 
   private void use(HeldCluster held, boolean warm) throws ClusterException, InterruptedException {
-    try {
-      if (!warm) {
-        GeneratorWarmup.before(plan, session, held.cluster(), plan.sizes().get(0));
-      }
-      prepare(held);
-      measure(held);
-    } catch (ClusterException | InterruptedException | RuntimeException e) {
-      held.closeAfter(e);
-      throw e;
-    } catch (OutOfMemoryError e) {
-      throw held.closeAfter(e);
-    }
+    List<String> down =
+        held.closeOnFailure(
+            () -> {
+              prepare(held, warm);
+              return measure(held);
+            });
     try {
       held.close(interrupted);
     } catch (LeftBehindException e) {
@@ -207,8 +194,12 @@ final class DisturbedRun {
     }
   }
 
-  private void prepare(HeldCluster held) throws ClusterException, InterruptedException {
+  private void prepare(HeldCluster held, boolean warm)
+      throws ClusterException, InterruptedException {
     Cluster cluster = held.cluster();
+    if (!warm) {
+      GeneratorWarmup.before(plan, session, cluster, plan.sizes().get(0));
+    }
     for (Scenario scenario : plan.scenarios()) {
       held.prefill()
           .prepare(
@@ -218,7 +209,8 @@ final class DisturbedRun {
     }
   }
 
-  private void measure(HeldCluster held) throws ClusterException, InterruptedException {
+  /** Returns the members of an existing cluster that were unavailable when the load ended. */
+  private List<String> measure(HeldCluster held) throws ClusterException, InterruptedException {
     Cluster cluster = held.cluster();
     List<Finding> findings = new ArrayList<>();
     ClusterSnapshot before =
@@ -241,7 +233,7 @@ final class DisturbedRun {
       await(stage);
       long endNs = monitor.stoppedAtNs().orElseGet(time::nanoTime) - originNs;
       Optional<Trouble> trouble = monitor.trouble();
-      endLoads(stage);
+      List<String> down = endLoads(stage);
       sampler.stop();
       leaseAudit = changes.stalls() ? leases.audit(changes.completedStalls()) : null;
       StepImpacts impacts = changes.steps(stage, endNs);
@@ -271,15 +263,17 @@ final class DisturbedRun {
               sampler.points());
       requireAllWorkers();
       listener.auditStarted();
-      audit = audit(stage).orElse(null);
+      audit = audit(stage, down).orElse(null);
       if (trouble.isPresent()) {
         throw new ClusterException("the load was stopped: " + trouble.get().sentence());
       }
+      return down;
     }
   }
 
   /** Reads the audited keys from each voter that has an endpoint and is serving requests. */
-  private Optional<WriteAudit> audit(Stage stage) throws ClusterException, InterruptedException {
+  private Optional<WriteAudit> audit(Stage stage, List<String> down)
+      throws ClusterException, InterruptedException {
     List<Endpoint> known = changes.members(stage.cluster());
     List<Endpoint> serving =
         stage.timeline().liveVoters(known).stream()
@@ -293,8 +287,12 @@ final class DisturbedRun {
     return stage.loads().audit(serving).map(found -> found.among(members));
   }
 
-  /** Stops the loads without waiting for an existing cluster's unavailable members. */
-  private void endLoads(Stage stage) throws InterruptedException {
+  /**
+   * Stops the loads without waiting for an existing cluster's unavailable members, which it
+   * returns.
+   */
+  private List<String> endLoads(Stage stage) throws InterruptedException {
+    List<String> down = List.of();
     if (stage.cluster() instanceof AwaitsMembers existing) {
       stage.loads().stopSending();
       stage.timeline().awaitCurrent();
@@ -303,6 +301,7 @@ final class DisturbedRun {
     }
     stage.loads().end(down);
     stage.loads().addAuditedWrites();
+    return down;
   }
 
   private StorageRun storageRun(

@@ -173,12 +173,9 @@ public final class Benchmark {
 
     /** Ends with the results so far if an interrupt is pending, which a short run could miss. */
     void endIfInterrupted() {
-      guard(
-          () -> {
-            if (Thread.interrupted()) {
-              throw new InterruptedException();
-            }
-          });
+      if (Thread.interrupted()) {
+        endAfter(new InterruptedException());
+      }
     }
 
     /** Stops with the results so far, because another benchmark ended early. */
@@ -186,7 +183,7 @@ public final class Benchmark {
       ClusterException reason =
           new ClusterException("stopped because another benchmark ended early");
       pool.closeAfter(reason);
-      String left = HeldCluster.leftBehind(reason);
+      String left = Failures.leftBehind(reason).orElse(null);
       end = new End(result(startedAt, other.result().status()), left);
     }
 
@@ -206,33 +203,19 @@ public final class Benchmark {
     private void guard(Part part, Consumer<Exception> closeOwnCluster) {
       try {
         part.run();
-      } catch (InterruptedException e) {
+      } catch (ClusterException | InterruptedException e) {
         closeOwnCluster.accept(e);
-        pool.closeAfter(e);
-        end = new End(result(startedAt, Status.INTERRUPTED), HeldCluster.leftBehind(e));
-      } catch (ClusterException e) {
-        closeOwnCluster.accept(e);
-        end = after(e);
+        endAfter(e);
       } catch (OutOfMemoryError e) {
         ClusterException failure = OutOfMemory.failure(e);
         closeOwnCluster.accept(failure);
-        end = after(failure);
-      } catch (RuntimeException e) {
-        // for example, a listener threw between two runs
-        pool.closeAfter(e);
-        throw e;
+        endAfter(failure);
       }
     }
 
-    private End after(ClusterException failure) {
+    private void endAfter(Exception failure) {
       pool.closeAfter(failure);
-      String left = HeldCluster.leftBehind(failure);
-      // an interrupted RPC also throws ClusterException
-      return Thread.interrupted()
-          ? new End(result(startedAt, Status.INTERRUPTED), left)
-          : new End(
-              result(startedAt, Status.FAILED),
-              failure.getMessage() + (left == null ? "" : "; " + left));
+      end = Failures.end(failure, status -> result(startedAt, status));
     }
 
     /** Whether the next run is measured at the same time as that of the other benchmarks. */
@@ -383,13 +366,11 @@ public final class Benchmark {
       // a short run can finish without noticing the interrupt
       if (runs.stream().anyMatch(Benchmark::interrupted)
           || (next.isPresent() && Thread.interrupted())) {
-        InterruptedException reason = new InterruptedException();
-        pool.closeAfter(reason);
-        end = new End(result(startedAt, Status.INTERRUPTED), HeldCluster.leftBehind(reason));
+        endAfter(new InterruptedException());
         return;
       }
       if (runs.stream().map(RunEnding::new).anyMatch(RunEnding::outOfMemory)) {
-        end = after(OutOfMemory.failure());
+        endAfter(OutOfMemory.failure());
         return;
       }
       Optional<String> lost = session.crew().flatMap(Crew::lost);
@@ -398,7 +379,7 @@ public final class Benchmark {
         return;
       }
       if (!run.lostHosts().isEmpty()) {
-        end = after(new ClusterException(Replacements.lostHosts(run)));
+        endAfter(new ClusterException(Replacements.lostHosts(run)));
         return;
       }
       Optional<String> harm = RunGuards.harmToOtherClients(run, plan.stopRules());

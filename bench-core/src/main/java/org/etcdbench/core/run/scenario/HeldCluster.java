@@ -3,8 +3,6 @@ package org.etcdbench.core.run.scenario;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.etcdbench.cluster.Cluster;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.cluster.ClusterProvider;
@@ -23,7 +21,6 @@ import org.etcdbench.core.run.prefill.InitialData;
 import org.etcdbench.core.run.prefill.Prefill;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
-import org.jspecify.annotations.Nullable;
 
 /** Owns a cluster, and stops its members or deletes its keys even after an interrupt. */
 public record HeldCluster(
@@ -86,15 +83,12 @@ public record HeldCluster(
                 : clusters.open(request.members(), request.name(), request.repetition()),
             listener);
     if (held.cluster().managed() && (data.large() || data.sets().size() > data.loads().size())) {
-      try {
-        filler.fill(held.cluster().control());
-      } catch (ClusterException | InterruptedException | RuntimeException e) {
-        held.closeAfter(e);
-        throw e;
-      } catch (OutOfMemoryError e) {
-        throw held.closeAfter(e);
-      }
-      held.prefill().assumeWritten(data.loads());
+      return held.closeOnFailure(
+          () -> {
+            filler.fill(held.cluster().control());
+            held.prefill().assumeWritten(data.loads());
+            return held;
+          });
     }
     return held;
   }
@@ -174,21 +168,24 @@ public record HeldCluster(
     }
   }
 
-  /** Closes the cluster after memory ran out, and returns the failure to throw. */
-  public ClusterException closeAfter(OutOfMemoryError error) {
-    ClusterException failure = OutOfMemory.failure(error);
-    // the load may have ended without waiting for its requests
-    cluster.lateWrites().expect();
-    closeAfter(failure);
-    return failure;
+  /** Something that is done on a cluster. */
+  public interface Work<T> {
+    T run() throws ClusterException, InterruptedException;
   }
 
-  /** Describes the cleanup errors suppressed by a failure; null if there are none. */
-  public static @Nullable String leftBehind(Exception failure) {
-    String left =
-        Stream.of(failure.getSuppressed())
-            .map(suppressed -> String.valueOf(suppressed.getMessage()))
-            .collect(Collectors.joining("; "));
-    return left.isEmpty() ? null : left;
+  /** Returns the outcome of some work. If it fails, closes the cluster and throws the failure. */
+  public <T> T closeOnFailure(Work<T> work) throws ClusterException, InterruptedException {
+    try {
+      return work.run();
+    } catch (ClusterException | InterruptedException | RuntimeException e) {
+      closeAfter(e);
+      throw e;
+    } catch (OutOfMemoryError e) {
+      ClusterException failure = OutOfMemory.failure(e);
+      // the load may have ended without waiting for its requests
+      cluster.lateWrites().expect();
+      closeAfter(failure);
+      throw failure;
+    }
   }
 }
