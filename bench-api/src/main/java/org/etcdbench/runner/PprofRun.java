@@ -111,7 +111,7 @@ record PprofRun(Plan plan, Session session, Path directory) {
     Scenario test = plan.scenarios().get(index);
     PprofCollector collector = new PprofCollector(session.time());
     Session observed = session.reportingTo(collector);
-    Benchmark.End end = new Benchmark(plan.with(List.of(test)), observed, null).run();
+    Benchmark.End end = new Benchmark(plan.with(List.of(test)), observed).run();
     if (end.result().status() == BenchResult.Status.INTERRUPTED || Thread.interrupted()) {
       throw new InterruptedException();
     }

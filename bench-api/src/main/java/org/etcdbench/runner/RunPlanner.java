@@ -57,7 +57,7 @@ record RunPlanner(Experiment.Run given, Planning planning) {
   private Benchmark benchmark(Plan plan, Session session) {
     return Fork.of(planning.options().environment())
         .map(fork -> fork.benchmark(plan, session))
-        .orElseGet(() -> new Benchmark(plan, session, null));
+        .orElseGet(() -> new Benchmark(plan, session));
   }
 
   /** Whether to use the gentle load. A resumed result stores that load as ordinary overrides. */

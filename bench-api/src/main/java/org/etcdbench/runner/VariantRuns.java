@@ -46,8 +46,7 @@ record VariantRuns(Plan first, int variants) {
     List<Benchmark> benchmarks = new ArrayList<>();
     for (int i = 0; i < plans.size(); i++) {
       Session session = sessions.get(i);
-      benchmarks.add(
-          new Benchmark(plans.get(i), i == 0 ? schedule.timing(session) : session, null));
+      benchmarks.add(new Benchmark(plans.get(i), i == 0 ? schedule.timing(session) : session));
     }
     if (goal().isEmpty()) {
       return InTurn.run(benchmarks);

@@ -46,6 +46,6 @@ public final class Harness {
             Optional.empty(),
             Map.of(),
             Optional.empty());
-    return new Benchmark(plan, session, null).run();
+    return new Benchmark(plan, session).run();
   }
 }

@@ -95,7 +95,7 @@ class HeadlineRunsTest {
   }
 
   private BenchResult run(Plan plan, MemberCpus cpus) {
-    return new Benchmark(plan, session(cpus, new RunListener() {}), null).run().result();
+    return new Benchmark(plan, session(cpus, new RunListener() {})).run().result();
   }
 
   private static List<Integer> runs(BenchResult result) {
@@ -137,7 +137,7 @@ class HeadlineRunsTest {
         plan(
             new SizeRuns(3, 1), FreshMembers.REPETITION, PLAN.scenarios().toArray(Scenario[]::new));
 
-    new Benchmark(sharing, session(DEDICATED, listener), null).run();
+    new Benchmark(sharing, session(DEDICATED, listener)).run();
 
     assertThat(onOneCpu).hasSize(6);
     assertThat(alive).hasSize(8).containsOnly(0L);
@@ -161,7 +161,7 @@ class HeadlineRunsTest {
           }
         };
 
-    new Benchmark(PLAN, session(QUOTA, listener), null).run();
+    new Benchmark(PLAN, session(QUOTA, listener)).run();
 
     assertThat(reported).hasSize(1);
     assertThat(runs(reported.get(0))).containsExactly(0, 0);
@@ -216,7 +216,7 @@ class HeadlineRunsTest {
     Session session = session(UNAVAILABLE, new RunListener() {});
 
     List<Benchmark.End> ends =
-        InTurn.run(List.of(new Benchmark(plan, session, null), new Benchmark(plan, session, null)));
+        InTurn.run(List.of(new Benchmark(plan, session), new Benchmark(plan, session)));
 
     assertThat(ends).allSatisfy(end -> assertThat(runs(end.result())).containsExactly(2, 2));
     assertThat(onOneCpu).isEmpty();
@@ -244,7 +244,7 @@ class HeadlineRunsTest {
           }
         };
 
-    new Benchmark(plan(test(3, 32), test(7, 32)), session(UNAVAILABLE, listener), null).run();
+    new Benchmark(plan(test(3, 32), test(7, 32)), session(UNAVAILABLE, listener)).run();
 
     assertThat(events)
         .containsExactly(
@@ -296,8 +296,7 @@ class HeadlineRunsTest {
       store.finish(
           new Benchmark(
                   PLAN,
-                  Plans.session(store.id(), clusters, "1.2.3", Time.SYSTEM, new RunListener() {}),
-                  null)
+                  Plans.session(store.id(), clusters, "1.2.3", Time.SYSTEM, new RunListener() {}))
               .run()
               .result());
 

@@ -46,7 +46,7 @@ public final class InTurn {
   }
 
   private static List<Benchmark.End> execute(
-      List<Benchmark.Execution> executions, Consumer<List<Benchmark.Execution>> whenComplete) {
+      List<Execution> executions, Consumer<List<Execution>> whenComplete) {
     try {
       executions.get(0).warmUp();
       Optional<Benchmark.End> early = early(executions);
@@ -66,20 +66,20 @@ public final class InTurn {
     return executions.stream().flatMap(execution -> execution.ended().stream()).toList();
   }
 
-  private static boolean allEnded(List<Benchmark.Execution> executions) {
+  private static boolean allEnded(List<Execution> executions) {
     return executions.stream().allMatch(execution -> execution.ended().isPresent());
   }
 
-  private static void takeTurns(List<Benchmark.Execution> executions) {
-    List<Benchmark.Execution> order = new ArrayList<>(executions);
+  private static void takeTurns(List<Execution> executions) {
+    List<Execution> order = new ArrayList<>(executions);
     if (executions.get(0).repetition() % 2 == 0) {
       Collections.reverse(order);
     }
-    if (order.stream().allMatch(Benchmark.Execution::nextIsSideBySide)) {
+    if (order.stream().allMatch(Execution::nextIsSideBySide)) {
       sideBySide(order);
       return;
     }
-    for (Benchmark.Execution execution : order) {
+    for (Execution execution : order) {
       if (early(executions).isEmpty() && execution.ended().isEmpty()) {
         execution.turn();
       }
@@ -87,9 +87,8 @@ public final class InTurn {
   }
 
   /** Measures the next run of every benchmark at the same time. */
-  private static void sideBySide(List<Benchmark.Execution> order) {
-    List<SimultaneousRuns.Slot> slots =
-        order.stream().map(Benchmark.Execution::beginSideBySide).toList();
+  private static void sideBySide(List<Execution> order) {
+    List<SimultaneousRuns.Slot> slots = order.stream().map(Execution::beginSideBySide).toList();
     SimultaneousRuns simultaneous = new SimultaneousRuns(slots);
     try {
       simultaneous.measure(false);
@@ -103,14 +102,14 @@ public final class InTurn {
   }
 
   /** Returns the first outcome that is incomplete, if any. */
-  private static Optional<Benchmark.End> early(List<Benchmark.Execution> executions) {
+  private static Optional<Benchmark.End> early(List<Execution> executions) {
     return executions.stream()
         .flatMap(execution -> execution.ended().stream())
         .filter(end -> end.result().status() != Status.COMPLETE)
         .findFirst();
   }
 
-  private static void stop(List<Benchmark.Execution> executions, Benchmark.End early) {
+  private static void stop(List<Execution> executions, Benchmark.End early) {
     executions.stream()
         .filter(execution -> execution.ended().isEmpty())
         .forEach(execution -> execution.stopAfter(early));

@@ -11,7 +11,6 @@ import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.Fingerprint;
 import org.etcdbench.core.result.MethodRevisions;
-import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.run.RepetitionListener;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.Session;
@@ -151,18 +150,13 @@ public final class RepeatedBenchmark {
 
   private BenchResult result(List<BenchResult> measured, Status status) {
     ResumedRows merged = ResumedRows.of(first, measured, source.dropped());
-    List<ScenarioResult> rows = merged.rows();
-    BenchResult all = Sessions.result(session, first, startedAt, status, rows, measured);
-    return new BenchResult(
-        all.schemaVersion(),
-        all.id(),
-        status,
+    return Sessions.result(
+        session,
+        first,
         startedAt,
-        all.endedAt(),
+        status,
+        merged.rows(),
         source.withDropped(merged.withoutRow()),
-        all.environment(),
-        rows,
-        all.capacities(),
-        all.disturbance());
+        measured);
   }
 }

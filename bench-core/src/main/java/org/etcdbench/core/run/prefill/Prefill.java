@@ -76,10 +76,12 @@ public final class Prefill {
     }
     for (Workload set : workload.toPrefill()) {
       boolean fresh = untouched.remove(set.keys().prefix()) && isWritten(set);
-      if (set.turns() && !fresh) {
+      // a load that creates and deletes keys changes which of them exist
+      boolean mayHaveChanged = set.turns() && !fresh;
+      if (mayHaveChanged) {
         control.clear(set.keys().prefix());
       }
-      if ((set.turns() && !fresh) || !isWritten(set)) {
+      if (mayHaveChanged || !isWritten(set)) {
         fill(KeySet.of(set), pace, guards);
         written.put(set.keys().prefix(), Pairs.of(set));
       }

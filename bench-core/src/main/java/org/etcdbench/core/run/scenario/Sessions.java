@@ -78,7 +78,7 @@ public final class Sessions {
   /** Builds a result from the rows measured so far. */
   public static BenchResult result(
       Session session, Plan plan, Instant startedAt, Status status, List<ScenarioResult> rows) {
-    return result(session, plan, startedAt, status, rows, List.of());
+    return result(session, plan, startedAt, status, rows, plan.source(), List.of());
   }
 
   /** Builds a result from rows that were merged from other results. */
@@ -88,6 +88,7 @@ public final class Sessions {
       Instant startedAt,
       Status status,
       List<ScenarioResult> rows,
+      BenchResult.ProfileSource source,
       List<BenchResult> parts) {
     return new BenchResult(
         BenchResult.SCHEMA_VERSION,
@@ -95,7 +96,7 @@ public final class Sessions {
         status,
         startedAt,
         session.time().now(),
-        plan.source(),
+        source,
         new Environments(session.clusters(), plan.drivers(), session.toolVersion()).of(rows, parts),
         rows,
         null,

@@ -419,7 +419,7 @@ class BenchmarkIT {
             .with(Plan::warmUntilSteady, true)
             .build();
     return new Benchmark(
-        plan, Plans.session("20260101T000000Z-it", clusters, "0", Time.SYSTEM, listener), null);
+        plan, Plans.session("20260101T000000Z-it", clusters, "0", Time.SYSTEM, listener));
   }
 
   private static Benchmark benchmark(
@@ -427,6 +427,6 @@ class BenchmarkIT {
     Plan plan =
         Plans.builder(1, scenarios).with(Plan::iterationLimit, Duration.ofSeconds(90)).build();
     return new Benchmark(
-        plan, Plans.session("20260101T000000Z-it", clusters, "0", Time.SYSTEM, listener), null);
+        plan, Plans.session("20260101T000000Z-it", clusters, "0", Time.SYSTEM, listener));
   }
 }

@@ -51,8 +51,7 @@ class BenchmarkTest {
   }
 
   private static Benchmark.End run(Plan plan, ClusterProvider clusters, LineRecorder listening) {
-    return new Benchmark(
-            plan, Plans.session("test-id", clusters, "1.2.3", Time.SYSTEM, listening), null)
+    return new Benchmark(plan, Plans.session("test-id", clusters, "1.2.3", Time.SYSTEM, listening))
         .run();
   }
 
@@ -221,8 +220,7 @@ class BenchmarkTest {
                     clusters,
                     "1.2.3",
                     Time.SYSTEM,
-                    new RecordingListener(RecordingListener.Moment.CONNECTED, inSecondRun)),
-                null)
+                    new RecordingListener(RecordingListener.Moment.CONNECTED, inSecondRun)))
             .run();
 
     assertThat(end.result().status()).isEqualTo(Status.FAILED);
@@ -278,9 +276,7 @@ class BenchmarkTest {
 
     BenchResult result =
         new Benchmark(
-                plan,
-                Plans.session("id", new NoClusters(), "1", new Ahead(skippedNs), listener),
-                null)
+                plan, Plans.session("id", new NoClusters(), "1", new Ahead(skippedNs), listener))
             .run()
             .result();
 

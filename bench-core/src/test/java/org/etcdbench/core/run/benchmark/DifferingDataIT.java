@@ -94,8 +94,7 @@ class DifferingDataIT {
                     members.clusters(),
                     "0",
                     Time.SYSTEM,
-                    new RecordingListener(() -> {})),
-                null)
+                    new RecordingListener(() -> {})))
             .run();
     assertThat(end.failed()).isEmpty();
     return end.result();

@@ -120,7 +120,7 @@ class ExistingClusterLoadIT {
             Access.OPEN,
             new FactsFromMetrics(Access.OPEN, Time.SYSTEM),
             Time.SYSTEM);
-    return new Benchmark(plan, Plans.session("it", theirs, "0", Time.SYSTEM, listener), null).run();
+    return new Benchmark(plan, Plans.session("it", theirs, "0", Time.SYSTEM, listener)).run();
   }
 
   private static RunResult onlyRun(Benchmark.End end) {

@@ -130,7 +130,6 @@ class InTurnTest {
   }
 
   private static Benchmark benchmark(String id, Plan plan, RunListener listener) {
-    return new Benchmark(
-        plan, Plans.session(id, new NoClusters(), "1.2.3", Time.SYSTEM, listener), null);
+    return new Benchmark(plan, Plans.session(id, new NoClusters(), "1.2.3", Time.SYSTEM, listener));
   }
 }

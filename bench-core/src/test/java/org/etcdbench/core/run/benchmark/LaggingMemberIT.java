@@ -96,8 +96,7 @@ class LaggingMemberIT {
                       public void observed(Scenario scenario, int run, List<SeriesPoint> points) {
                         afterTheLoad.run();
                       }
-                    }),
-                null)
+                    }))
             .run();
     return end.result().scenarios().get(0).runs().get(0);
   }

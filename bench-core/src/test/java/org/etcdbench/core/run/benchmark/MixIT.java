@@ -67,9 +67,7 @@ public class MixIT {
         LocalClusters.prepare(EtcdForTests.settings(EtcdForTests.any(), workRoot), Time.SYSTEM)) {
       Benchmark.End end =
           new Benchmark(
-                  plan,
-                  Plans.session("mix", clusters, "test", Time.SYSTEM, new RunListener() {}),
-                  null)
+                  plan, Plans.session("mix", clusters, "test", Time.SYSTEM, new RunListener() {}))
               .run();
 
       assertThat(end.failed()).isEmpty();

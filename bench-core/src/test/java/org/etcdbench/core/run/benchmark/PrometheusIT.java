@@ -146,9 +146,7 @@ class PrometheusIT {
             .build();
     Benchmark.End end =
         new Benchmark(
-                plan,
-                Plans.session("20260101T000000Z-it", clusters, "0", Time.SYSTEM, listener),
-                null)
+                plan, Plans.session("20260101T000000Z-it", clusters, "0", Time.SYSTEM, listener))
             .run();
     assertThat(end.failed()).isEmpty();
     return end.result().scenarios().get(0).runs().get(0);

@@ -161,8 +161,7 @@ class QuotaIT extends RunsOnExistingMembers {
                       existing(cluster, growth ? Set.of(Allowance.GROWTH) : Set.of()),
                       "0",
                       Time.SYSTEM,
-                      new RecordingListener(() -> {})),
-                  null)
+                      new RecordingListener(() -> {})))
               .run();
 
       assertThat(end.failed()).isEmpty();

@@ -92,8 +92,7 @@ abstract class RunsOnExistingMembers {
       Scenario scenario, ClusterProvider clusters, int runs, RunListener listener) {
     return new Benchmark(
             plan(scenario, runs),
-            Plans.session("20260101T000000Z-it", clusters, "0", Time.SYSTEM, listener),
-            null)
+            Plans.session("20260101T000000Z-it", clusters, "0", Time.SYSTEM, listener))
         .run();
   }
 

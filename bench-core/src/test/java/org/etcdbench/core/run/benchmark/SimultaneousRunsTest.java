@@ -47,8 +47,7 @@ class SimultaneousRunsTest {
   }
 
   private Benchmark.End run(Plan plan, RunListener listener) {
-    return new Benchmark(
-            plan, Plans.session("test-id", clusters, "1.2.3", Time.SYSTEM, listener), null)
+    return new Benchmark(plan, Plans.session("test-id", clusters, "1.2.3", Time.SYSTEM, listener))
         .run();
   }
 
