@@ -16,13 +16,13 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.DisturbResult;
-import org.etcdbench.core.result.LeaseAudit;
+import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.util.Units;
+import org.etcdbench.report.format.Presenter;
 import org.etcdbench.report.format.ReportFormats;
-import org.etcdbench.report.format.Views;
 import org.etcdbench.report.gate.GateBaseline;
 import org.etcdbench.report.gate.GateRefusal;
 import org.etcdbench.report.gate.StartSpreads;
@@ -119,13 +119,7 @@ public final class Result {
 
   /** Returns whether all rows are valid and no acknowledged write or renewed lease was lost. */
   public boolean valid() {
-    return details.valid()
-        && details.disturbed().map(DisturbResult::leases).map(LeaseAudit::clean).orElse(true)
-        && details
-            .disturbed()
-            .flatMap(DisturbResult::audited)
-            .filter(audit -> !audit.clean())
-            .isEmpty();
+    return details.valid() && !details.lostData();
   }
 
   /**
@@ -158,7 +152,7 @@ public final class Result {
       throw new AssertionError(outcomes, failures.of(details.scenarios()).orElse(null));
     }
     rows().stream().filter(Row::faulty).forEach(Row::usable);
-    if (details.valid() && !valid()) {
+    if (details.valid() && details.lostData()) {
       throw new BenchException("etcd lost an acknowledged write or a renewed lease", null);
     }
     rows().forEach(Row::usable);
@@ -174,7 +168,7 @@ public final class Result {
   }
 
   private Summary summaryOfTargets() {
-    if (!details.searches().isEmpty()) {
+    if (details.kind() == ResultKind.CAPACITY) {
       throw new IllegalStateException(
           details.id() + " is a capacity search; use capacityPerSec() instead");
     }
@@ -229,7 +223,7 @@ public final class Result {
   }
 
   private List<CapacityResult> searches() {
-    if (details.searches().isEmpty()) {
+    if (details.kind() != ResultKind.CAPACITY) {
       throw new IllegalStateException(details.id() + " is not a capacity search");
     }
     return details.searches();
@@ -461,7 +455,8 @@ public final class Result {
     StringBuilder text = new StringBuilder();
     return BenchException.unchecked(
         () -> {
-          TerminalWriter.USUAL.writeSummary(Views.of(details).withoutCommand(), text);
+          TerminalWriter.USUAL.writeSummary(
+              Presenter.of(details).document().withoutCommand(), text);
           return ProgramHints.of(details).reword(text.toString());
         });
   }

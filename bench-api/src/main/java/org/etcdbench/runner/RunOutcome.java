@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.ResultKind;
 
 /**
  * How one plan ended.
@@ -19,7 +20,8 @@ public record RunOutcome(
     Optional<Path> directory,
     List<String> saveErrors) {
 
+  /** Whether there is something to report. A search has an answer even without a trial. */
   public boolean measured() {
-    return !result.scenarios().isEmpty() || !result.searches().isEmpty();
+    return !result.scenarios().isEmpty() || result.kind() == ResultKind.CAPACITY;
   }
 }

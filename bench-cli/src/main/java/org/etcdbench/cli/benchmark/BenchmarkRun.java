@@ -2,14 +2,13 @@ package org.etcdbench.cli.benchmark;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import org.etcdbench.cli.console.CommandOutput;
+import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.Screen;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.cli.run.CommandListener;
-import org.etcdbench.cli.run.RunCommand;
 import org.etcdbench.cli.run.RunProgress;
 import org.etcdbench.cli.run.RunSession;
 import org.etcdbench.cluster.ClusterException;
@@ -18,8 +17,10 @@ import org.etcdbench.core.run.RunListener;
 import org.etcdbench.imports.benchmark.Flag;
 import org.etcdbench.imports.benchmark.Subcommand;
 import org.etcdbench.report.export.UsualTest;
+import org.etcdbench.report.format.Outcome;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.view.detail.ReportContext;
 import org.etcdbench.runner.RunOutcome;
 import org.etcdbench.runner.Runner;
 
@@ -64,7 +65,7 @@ final class BenchmarkRun {
     if (outcome.measured()) {
       print(session, outcome, keep);
     }
-    return session.end(outcome, RunCommand.code(outcome.result()));
+    return session.end(outcome, ExitCode.of(Outcome.ofMeasurement(outcome.result())));
   }
 
   private RunOutcome measure(RunSession session, Runner runner)
@@ -101,10 +102,10 @@ final class BenchmarkRun {
     PrintWriter err = Verbosity.always(session.err());
     Conclusion conclusion = new Conclusion(result, keep, screen.program());
     if (output == Output.COMPARISON) {
-      Summary summary = Summary.of(result);
+      Summary summary = ReportContext.of(result).summary();
       SummaryOutput printer = new SummaryOutput(screen, out);
-      printer.print(summary, List.of(result), outcome.directory().stream().toList());
-      outcome.directory().ifPresent(saved -> printer.printPlaces(summary, saved));
+      printer.print(result, outcome.directory(), false);
+      outcome.directory().ifPresent(saved -> printer.printPlaces(saved, summary.notes()));
       out.flush();
       conclusion.facts().forEach(text -> err.println("# " + text));
       conclusion.warnings(summary).forEach(text -> err.println("# " + text));

@@ -30,16 +30,13 @@ import org.etcdbench.cli.run.TestNames;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.core.disturb.DisturbListener;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.CapacityResult;
-import org.etcdbench.core.result.TrialVerdict;
+import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.util.Units;
-import org.etcdbench.report.capacity.CapacityAnswer;
-import org.etcdbench.report.capacity.CapacityAnswer.Standing;
-import org.etcdbench.report.capacity.CapacityJUnit;
-import org.etcdbench.report.capacity.CapacityJson;
-import org.etcdbench.report.capacity.CapacityView;
 import org.etcdbench.report.export.OutputKind;
+import org.etcdbench.report.format.CapacityPresenter;
+import org.etcdbench.report.format.Presenter;
+import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.write.MarkdownWriter;
 import org.etcdbench.runner.Experiment;
 import org.etcdbench.runner.RunOutcome;
@@ -199,64 +196,36 @@ public final class CapacityCommand implements Callable<Integer> {
 
   private int finish(RunSession session, RunOutcome outcome) {
     BenchResult result = outcome.result();
-    if (!result.searches().isEmpty()) {
-      print(result, outcome.directory());
+    // a search that stopped before it was recorded prints nothing, but still gets its files
+    Presenter presenter = new CapacityPresenter(result);
+    if (result.kind() == ResultKind.CAPACITY) {
+      print(presenter, outcome.directory());
     }
     SideFiles side = new SideFiles(session.err());
     if (junit != null) {
-      side.replace(JUNIT, junit, OutputKind.RESULT_JUNIT, to -> CapacityJUnit.write(result, to));
+      side.replace(JUNIT, junit, OutputKind.RESULT_JUNIT, presenter::writeJUnit);
     }
     if (markdown != null) {
-      side.append(MARKDOWN, markdown, to -> MarkdownWriter.write(CapacityView.of(result), to));
+      side.append(
+          MARKDOWN,
+          markdown,
+          to -> MarkdownWriter.write(presenter.answer(ResultCommand::text), to));
     }
     outcome.directory().ifPresent(directory -> session.say("Result: " + directory));
-    return session.end(outcome, side.code(code(result)));
+    return session.end(outcome, side.code(ExitCode.of(presenter.outcome())));
   }
 
-  private void print(BenchResult result, Optional<Path> directory) {
+  private void print(Presenter presenter, Optional<Path> directory) {
     PrintWriter to = spec.commandLine().getOut();
     if (json.asked()) {
-      CommandOutput.print(spec, sink -> CapacityJson.write(result, sink));
-    } else if (detail.full()) {
-      new SummaryOutput(surroundings.screen(), to).printFull(result);
+      CommandOutput.print(spec, sink -> presenter.writeJson(directory, sink));
     } else {
       SummaryOutput output = new SummaryOutput(surroundings.screen(), to);
-      output.print(result);
-      directory.ifPresent(output::printPlaces);
+      output.print(presenter.result(), directory, detail.full());
+      if (!detail.full()) {
+        directory.ifPresent(saved -> output.printPlaces(saved, 0));
+      }
     }
     to.flush();
-  }
-
-  private static int code(BenchResult result) {
-    if (result.status() == BenchResult.Status.INTERRUPTED) {
-      return ExitCode.INTERRUPTED;
-    }
-    if (result.status() != BenchResult.Status.COMPLETE) {
-      return ExitCode.FAILED;
-    }
-    List<CapacityResult> searches = result.searches();
-    if (searches.stream().allMatch(search -> search.asked().isPresent())) {
-      List<TrialVerdict> verdicts = searches.stream().map(CapacityResult::askedVerdict).toList();
-      return switch (TrialVerdict.all(verdicts)) {
-        case HOLDS -> ExitCode.OK;
-        case FAILS -> ExitCode.REGRESSION;
-        case UNDECIDED ->
-            standings(result).contains(Standing.GENERATOR)
-                ? ExitCode.INVALID
-                : ExitCode.INCONCLUSIVE;
-      };
-    }
-    List<Standing> standings = standings(result);
-    if (standings.contains(Standing.GENERATOR)) {
-      return ExitCode.INVALID;
-    }
-    if (standings.contains(Standing.NONE)) {
-      return ExitCode.REGRESSION;
-    }
-    return standings.contains(Standing.UNDECIDED) ? ExitCode.INCONCLUSIVE : ExitCode.OK;
-  }
-
-  private static List<Standing> standings(BenchResult result) {
-    return CapacityAnswer.of(result).stream().map(CapacityAnswer::standing).toList();
   }
 }

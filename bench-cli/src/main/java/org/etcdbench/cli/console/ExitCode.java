@@ -1,5 +1,7 @@
 package org.etcdbench.cli.console;
 
+import org.etcdbench.report.format.Outcome;
+
 /** The exit codes, which scripts rely on. */
 public final class ExitCode {
   /** The command completed. If it measured something, the result is valid. */
@@ -36,6 +38,17 @@ public final class ExitCode {
   public static final int INTERRUPTED = 130;
 
   private ExitCode() {}
+
+  public static int of(Outcome outcome) {
+    return switch (outcome) {
+      case PASSED -> OK;
+      case MISSED -> REGRESSION;
+      case INCONCLUSIVE -> INCONCLUSIVE;
+      case INVALID -> INVALID;
+      case INTERRUPTED -> INTERRUPTED;
+      case FAILED -> FAILED;
+    };
+  }
 
   /** Combines two checks. The first failure stands; only it outranks an inconclusive check. */
   public static int worse(int first, int second) {

@@ -13,7 +13,6 @@ import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.result.Invocation.Argument;
 import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.ResumeCommand;
-import org.etcdbench.report.summary.Summary;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -90,28 +89,22 @@ public final class Invocations {
   }
 
   /**
-   * Adapts the summary's suggested command to this machine, or removes the command if an input file
-   * is missing or is a pipe.
+   * Writes a command that these results suggest in the form for this machine. The text is empty if
+   * an input file is missing or is a pipe.
    *
    * @param directories the current location of each result; may be shorter than {@code results}
    */
-  static Summary runnable(
-      Summary summary, List<BenchResult> results, List<Path> directories, String program) {
-    if (!hasInputs(results)) {
-      return summary.withCommand("");
-    }
-    ResultCommand command = summary.standing().suggestion();
-    if (command == null) {
-      return summary;
-    }
+  static String runnable(
+      ResultCommand command, List<BenchResult> results, List<Path> directories, String program) {
+    ResultCommand located = command;
     for (int i = 0; i < directories.size(); i++) {
-      command = ResumeCommand.locate(command, results.get(i), directories.get(i));
+      located = ResumeCommand.locate(located, results.get(i), directories.get(i));
     }
-    return summary.withCommand(command.text(program));
+    return hasInputs(results) ? located.text(program) : "";
   }
 
   /** Whether the files that these results' commands read are still there. */
-  static boolean hasInputs(List<BenchResult> results) {
+  private static boolean hasInputs(List<BenchResult> results) {
     return results.stream()
         .flatMap(result -> Stream.ofNullable(result.profile().invocation()))
         .flatMap(invocation -> invocation.inputFiles().stream())

@@ -1,36 +1,25 @@
 package org.etcdbench.cli.console;
 
-import com.google.common.base.Joiner;
 import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import org.etcdbench.core.access.Secrets;
+import java.util.Optional;
+import java.util.function.Function;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.util.PprofKind;
 import org.etcdbench.core.util.ShellWords;
 import org.etcdbench.core.util.Units;
-import org.etcdbench.report.capacity.CapacityChange;
-import org.etcdbench.report.capacity.CapacityView;
-import org.etcdbench.report.compare.ComparedKey;
-import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.doc.Document;
-import org.etcdbench.report.format.Views;
-import org.etcdbench.report.gate.InterleavedView;
-import org.etcdbench.report.gate.SideBySideView;
+import org.etcdbench.report.format.Presenter;
+import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.Summary;
-import org.etcdbench.report.summary.Targets;
-import org.etcdbench.report.summary.Title;
 import org.etcdbench.report.view.PprofView;
-import org.etcdbench.report.view.SummaryView;
-import org.etcdbench.report.view.TargetNotes;
-import org.etcdbench.report.view.TuningView;
 import org.etcdbench.runner.ResultFiles;
 
-/** Prints summaries to the terminal. */
+/** Prints documents to the terminal, and says where their details are. */
 public final class SummaryOutput {
   private final Screen screen;
   private final PrintWriter out;
@@ -40,30 +29,24 @@ public final class SummaryOutput {
     this.out = out;
   }
 
-  /** Prints a summary of results that have no directory. */
-  public void print(Summary summary) {
-    print(summary, List.of(), List.of());
+  /** Adapts the suggested command to this terminal, and to these results in these directories. */
+  public Summary runnable(Summary summary, List<BenchResult> results, List<Path> directories) {
+    return summary.withCommand(commands(results, directories));
   }
 
-  /** Prints a summary whose suggested command fits these results in these directories. */
-  public void print(Summary summary, List<BenchResult> results, List<Path> directories) {
-    print(document(summary, results, directories));
+  private Function<ResultCommand, String> commands(
+      List<BenchResult> results, List<Path> directories) {
+    return command -> Invocations.runnable(command, results, directories, screen.program());
   }
 
-  /** The document that {@link #print(Summary, List, List)} prints. */
-  public Document document(Summary summary, List<BenchResult> results, List<Path> directories) {
-    return SummaryView.of(Invocations.runnable(summary, results, directories, screen.program()));
-  }
-
-  /** Prints how the second of two results that alternated compares with the first. */
-  public void printInterleaved(InterleavedView view, List<BenchResult> results) {
-    Summary summary = Invocations.runnable(view.summary(), results, List.of(), screen.program());
-    print(new InterleavedView(summary, view.decision(), view.allUsable()).document());
-  }
-
-  /** Prints the decision on two variants that were loaded at the same time. */
-  public void print(SideBySideView view) {
-    print(view.document());
+  /** Prints the full report of a result of any kind, or else its first screen. */
+  public void print(BenchResult result, Optional<Path> directory, boolean full) {
+    Presenter presenter = Presenter.of(result);
+    print(
+        full
+            ? presenter.document()
+            : presenter.answer(commands(List.of(result), directory.stream().toList())),
+        full);
   }
 
   /** Prints the first screen of a document. */
@@ -85,40 +68,6 @@ public final class SummaryOutput {
     }
   }
 
-  /** Prints results that differ in the members' settings, given as values by name for each. */
-  public void printTuning(List<BenchResult> results, List<Map<String, String>> settings) {
-    Comparison comparison = Comparison.by(new ComparedKey.OfResult(), results);
-    Summary summary =
-        Invocations.runnable(Summary.of(comparison, results), results, List.of(), screen.program());
-    TuningView view =
-        new TuningView(Title.subject(results, comparison), summary, comparison, settings);
-    print(view.document());
-    for (int i = 0; i < results.size(); i++) {
-      Targets targets = Targets.of(results.get(i));
-      if (!targets.objectives().isEmpty()) {
-        String title =
-            "Targets with " + Joiner.on(", ").withKeyValueSeparator('=').join(settings.get(i));
-        out.println();
-        print(Document.of(Secrets.UNKNOWN.hidden(title), List.of(TargetNotes.of(targets))));
-      }
-    }
-  }
-
-  /** Prints the summary that suits the kind of the result. */
-  public void print(BenchResult result) {
-    if (result.searches().isEmpty()) {
-      print(Views.of(result));
-    } else {
-      boolean runnable = Invocations.hasInputs(List.of(result));
-      print(CapacityView.of(result, command -> runnable ? command.text(screen.program()) : ""));
-    }
-  }
-
-  /** Prints the summary of a disturb or storage result. */
-  public void printDisturbed(BenchResult result) {
-    print(result);
-  }
-
   /** Prints the commands that compare each result's profiles with the first's, if both have any. */
   public void printProfileChanges(List<Path> directories) {
     for (Path other : Iterables.skip(directories, 1)) {
@@ -137,29 +86,8 @@ public final class SummaryOutput {
     }
   }
 
-  public void printFull(BenchResult result) {
-    print(Views.of(result), true);
-  }
-
-  /** Prints how capacities differ. */
-  public void print(List<CapacityChange> changes) {
-    for (CapacityChange change : changes) {
-      out.println(change.sentence());
-    }
-    out.flush();
-  }
-
-  /** Prints where the rest of a result is. */
-  public void printPlaces(Summary summary, Path directory) {
-    printPlaces(directory, summary.notes());
-  }
-
-  /** Prints where the rest of a capacity result is. */
-  public void printPlaces(Path directory) {
-    printPlaces(directory, 0);
-  }
-
-  private void printPlaces(Path directory, int notes) {
+  /** Prints where the rest of a result is, and how many notes it has, if any. */
+  public void printPlaces(Path directory, int notes) {
     out.println();
     Path page = directory.resolve(ResultFiles.PAGE);
     if (Files.exists(page)) {

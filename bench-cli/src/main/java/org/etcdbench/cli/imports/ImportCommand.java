@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.ExitCode;
@@ -38,8 +39,7 @@ import org.etcdbench.imports.ImportedFile;
 import org.etcdbench.imports.ImportedResult;
 import org.etcdbench.imports.Importer;
 import org.etcdbench.imports.UnknownWord;
-import org.etcdbench.report.export.KeptResultJson;
-import org.etcdbench.report.format.ReportFormats;
+import org.etcdbench.report.format.Presenter;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.util.ImportedVariant;
 import org.etcdbench.report.view.detail.OmissionView;
@@ -270,11 +270,9 @@ public final class ImportCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     SummaryOutput output = new SummaryOutput(surroundings.screen(), out);
     if (json.asked()) {
-      KeptResultJson.write(result, directory.toString(), out);
-    } else if (detail.full()) {
-      ReportFormats.byName("text").write(result, out);
+      Presenter.of(result).writeJson(Optional.of(directory), out);
     } else {
-      output.print(summary);
+      output.print(result, Optional.empty(), detail.full());
     }
     out.flush();
     progress.saving();
@@ -285,7 +283,7 @@ public final class ImportCommand implements Callable<Integer> {
     progress.pause();
     errors.forEach(err::println);
     if (!detail.full() && !json.asked()) {
-      output.printPlaces(summary, directory);
+      output.printPlaces(directory, summary.notes());
       printNextSteps(result, directory, output);
     }
     printReading(imported);

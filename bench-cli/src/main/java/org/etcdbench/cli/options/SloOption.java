@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.format.Outcome;
 import org.etcdbench.report.summary.Targets;
 
 /** The {@code --slo} option, which sets service level objectives. */
@@ -27,24 +27,8 @@ public final class SloOption {
         () -> texts.stream().flatMap(text -> Stream.of(text.split(","))).map(Slo::parse).toList());
   }
 
-  /** Returns the exit code for whether a result met its targets. */
-  public static int code(Summary summary) {
-    return code(List.of(summary));
-  }
-
   /** Returns the exit code for whether all results met their targets. */
-  public static int code(List<Summary> summaries) {
-    return summaries.stream()
-        .mapToInt(summary -> code(Targets.of(summary)))
-        .reduce(ExitCode.OK, ExitCode::worse);
-  }
-
-  /** Returns the exit code for the joint verdict of a result's targets. */
-  public static int code(Targets targets) {
-    return switch (targets.verdict()) {
-      case MET -> ExitCode.OK;
-      case MISSED -> ExitCode.REGRESSION;
-      case UNKNOWN -> ExitCode.INCONCLUSIVE;
-    };
+  public static int code(Stream<Targets> targets) {
+    return targets.map(Outcome::of).map(ExitCode::of).reduce(ExitCode.OK, ExitCode::worse);
   }
 }

@@ -23,6 +23,7 @@ import org.etcdbench.cli.options.DocumentFormatOption;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.EnvironmentKey;
+import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.report.capacity.CapacityChange;
@@ -46,6 +47,7 @@ import org.etcdbench.report.scaleout.PredictionCheckView;
 import org.etcdbench.report.summary.SizeChanges;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.view.SizeChangesView;
+import org.etcdbench.report.view.SummaryView;
 import org.etcdbench.report.view.detail.OmissionView;
 import org.etcdbench.report.view.detail.SetupDifferenceView;
 import org.etcdbench.runner.PredictionStore;
@@ -156,7 +158,7 @@ public final class CompareCommand implements Callable<Integer> {
     boolean capacities =
         by == null
             && results.size() > 1
-            && results.stream().noneMatch(result -> result.searches().isEmpty());
+            && results.stream().allMatch(result -> result.kind() == ResultKind.CAPACITY);
     // capacity searches try different rates each time, so they need not share a test
     if ((!capacities && !hasTests(comparison, results))
         || !check(comparability, comparison.key())) {
@@ -200,7 +202,7 @@ public final class CompareCommand implements Callable<Integer> {
     } else {
       summarize(named, results, checks);
     }
-    new SummaryOutput(surroundings.screen(), spec.commandLine().getOut())
+    output()
         .printProfileChanges(
             paths.stream().map(path -> ResultLocation.of(path).directory()).toList());
     return ExitCode.OK;
@@ -241,7 +243,7 @@ public final class CompareCommand implements Callable<Integer> {
       return ExitCode.OK;
     }
     PrintWriter out = spec.commandLine().getOut();
-    new SummaryOutput(surroundings.screen(), out)
+    output()
         .print(
             detail.full() ? ComparisonView.page(changes, List.of()) : SizeChangesView.of(changes),
             detail.full());
@@ -263,9 +265,8 @@ public final class CompareCommand implements Callable<Integer> {
       return ExitCode.NOT_COMPARABLE;
     }
     if (format.isText()) {
-      SummaryOutput output = new SummaryOutput(surroundings.screen(), spec.commandLine().getOut());
-      output.print(changes);
-      output.print(Document.of("", List.of(SetupDifferenceView.of(results))));
+      changes.forEach(change -> spec.commandLine().getOut().println(change.sentence()));
+      output().print(Document.of("", List.of(SetupDifferenceView.of(results))));
     } else {
       CommandOutput.print(
           spec,
@@ -281,7 +282,7 @@ public final class CompareCommand implements Callable<Integer> {
       Comparison comparison, List<BenchResult> results, List<PredictionCheck> checks) {
     boolean several = results.size() > 1;
     PrintWriter out = spec.commandLine().getOut();
-    SummaryOutput output = new SummaryOutput(surroundings.screen(), out);
+
     Comparison shown = several ? comparison.shared() : comparison;
     Optional<SizeChanges> changes = SizeChanges.ofMeasured(comparison, results);
     Document answer =
@@ -291,15 +292,15 @@ public final class CompareCommand implements Callable<Integer> {
                 () -> {
                   Summary summary = Summary.of(shown, results);
                   return PredictionCheckView.lead(
-                      output.document(summary, results, paths), summary, checks);
+                      SummaryView.of(output().runnable(summary, results, paths)), summary, checks);
                 });
-    output.print(answer.afterAnswer(SetupDifferenceView.of(results)));
+    output().print(answer.afterAnswer(SetupDifferenceView.of(results)));
     printChecks(checks);
     OmissionView omissions = new OmissionView(comparison, results);
     Document omitted = omissions.summary();
     if (changes.isEmpty() && !omitted.summary().isEmpty()) {
       out.println();
-      output.print(omitted);
+      output().print(omitted);
     }
     out.println();
     out.println(DETAILS);
@@ -307,10 +308,13 @@ public final class CompareCommand implements Callable<Integer> {
 
   private void printChecks(List<PredictionCheck> checks) {
     if (!checks.isEmpty()) {
-      PrintWriter out = spec.commandLine().getOut();
-      out.println();
-      new SummaryOutput(surroundings.screen(), out).print(PredictionCheckView.of(checks));
+      spec.commandLine().getOut().println();
+      output().print(PredictionCheckView.of(checks));
     }
+  }
+
+  private SummaryOutput output() {
+    return new SummaryOutput(surroundings.screen(), spec.commandLine().getOut());
   }
 
   private static ComparedKey defaultKey(List<BenchResult> results) {
@@ -334,7 +338,7 @@ public final class CompareCommand implements Callable<Integer> {
                 .allMatch(
                     result ->
                         (result.environment().existingCluster() || result.imported())
-                            && result.searches().isEmpty());
+                            && !result.kind().hasTrials());
     return resized ? new ComparedKey.OfScenario(ScenarioKey.MEMBERS) : new ComparedKey.OfResult();
   }
 

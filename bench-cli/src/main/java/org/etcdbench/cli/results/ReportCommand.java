@@ -24,12 +24,13 @@ import org.etcdbench.cli.options.SloOption;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.export.UsualTest;
+import org.etcdbench.report.format.Presenter;
 import org.etcdbench.report.format.ReportFormat;
 import org.etcdbench.report.format.ReportFormats;
-import org.etcdbench.report.format.Views;
 import org.etcdbench.report.scaleout.ForecastView;
 import org.etcdbench.report.scaleout.SavedForecast;
-import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.Targets;
+import org.etcdbench.report.view.detail.ReportContext;
 import org.etcdbench.runner.PredictionStore;
 import org.etcdbench.runner.ResultFiles;
 import org.jspecify.annotations.Nullable;
@@ -133,9 +134,14 @@ public final class ReportCommand implements Callable<Integer> {
     } else {
       loaded.forEach(kept -> chosen.forEach(format -> print(format, kept)));
     }
+    return code(slos, loaded.stream().map(LoadedResult::result));
+  }
+
+  /** Only targets given with {@code --slo} decide the exit code. */
+  private static int code(List<Slo> slos, Stream<BenchResult> results) {
     return slos.isEmpty()
         ? ExitCode.OK
-        : SloOption.code(loaded.stream().map(kept -> Summary.of(kept.result())).toList());
+        : SloOption.code(results.map(result -> Targets.of(ReportContext.of(result).summary())));
   }
 
   private LoadedResult load(Path path, boolean withSeries, List<Slo> slos) {
@@ -170,10 +176,10 @@ public final class ReportCommand implements Callable<Integer> {
       CommandOutput.progress(spec, "For the verdict and the warnings, add -o summary");
       return ExitCode.OK;
     }
-    List<Summary> summaries = loaded.stream().map(Summary::of).toList();
+
     PrintWriter to = spec.commandLine().getOut();
     SummaryOutput output = new SummaryOutput(surroundings.screen(), to);
-    for (int i = 0; i < summaries.size(); i++) {
+    for (int i = 0; i < loaded.size(); i++) {
       if (i > 0) {
         to.println();
       }
@@ -184,14 +190,10 @@ public final class ReportCommand implements Callable<Integer> {
         output.print(ForecastView.of(saved.get()));
         to.println();
       }
-      if (Views.specialized(loaded.get(i)).isEmpty()) {
-        output.print(summaries.get(i), List.of(loaded.get(i)), List.of(path));
-      } else {
-        output.print(loaded.get(i));
-      }
-      output.printPlaces(summaries.get(i), directory);
+      output.print(loaded.get(i), Optional.of(path), false);
+      output.printPlaces(directory, Presenter.of(loaded.get(i)).notes());
     }
-    return slos.isEmpty() ? ExitCode.OK : SloOption.code(summaries);
+    return code(slos, loaded.stream());
   }
 
   /** Sizes that shared one machine need the summary, which says how they can be compared. */

@@ -9,22 +9,14 @@ import java.util.stream.IntStream;
 import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.SummaryOutput;
-import org.etcdbench.cli.options.SloOption;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.core.capacity.CapacityListener;
 import org.etcdbench.core.disturb.ScriptKind;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.util.Units;
-import org.etcdbench.report.disturb.DisturbAnswer;
 import org.etcdbench.report.disturb.DisturbComparison;
-import org.etcdbench.report.disturb.DisturbComparisonView;
-import org.etcdbench.report.disturb.DisturbJson;
-import org.etcdbench.report.disturb.StorageAnswer;
-import org.etcdbench.report.disturb.StorageComparison;
-import org.etcdbench.report.disturb.StorageComparisonView;
-import org.etcdbench.report.disturb.StorageJson;
-import org.etcdbench.report.doc.Document;
-import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.format.DisturbPresenter;
+import org.etcdbench.report.format.Presenter;
 import org.etcdbench.runner.ResultFiles;
 import org.etcdbench.runner.RunOutcome;
 import org.etcdbench.runner.Runner;
@@ -97,36 +89,28 @@ public record DisturbRun(RunSession session, boolean json, boolean full) {
     int code = ExitCode.OK;
     for (RunOutcome outcome : outcomes) {
       outcome.directory().ifPresent(this::sayFiles);
-      DisturbAnswer answer = DisturbAnswer.of(outcome.result()).orElseThrow();
-      int own = code(outcome.result(), answer);
+      int own = ExitCode.of(Presenter.of(outcome.result()).outcome());
       if (outcome.measured() || outcome.failure().isPresent()) {
         own = session.end(outcome, own);
       }
-      code = answer.standing() == DisturbAnswer.Standing.LOST ? own : ExitCode.worse(code, own);
+      code = outcome.result().lostData() ? own : ExitCode.worse(code, own);
     }
     return code;
   }
 
   private void printComparison(DisturbComparison comparison, List<BenchResult> measured) {
     PrintWriter out = session.command().commandLine().getOut();
-    boolean storage = StorageAnswer.of(comparison.sides().get(0).result()).isPresent();
-    if (json && storage) {
+    SummaryOutput output = new SummaryOutput(session.surroundings().screen(), out);
+    if (json) {
       CommandOutput.print(
-          session.command(),
-          to -> StorageJson.write(new StorageComparison(comparison.sides()), to));
-    } else if (json) {
-      CommandOutput.print(session.command(), to -> DisturbJson.write(comparison, to));
+          session.command(), to -> DisturbPresenter.writeComparison(comparison, to));
     } else if (!measured.isEmpty()) {
-      Document document =
-          storage
-              ? StorageComparisonView.of(new StorageComparison(comparison.sides()))
-              : DisturbComparisonView.of(comparison);
-      new SummaryOutput(session.surroundings().screen(), out).print(document);
+      output.print(DisturbPresenter.compare(comparison));
     }
     if (full && !json) {
       for (BenchResult result : measured) {
         out.println();
-        new SummaryOutput(session.surroundings().screen(), out).printFull(result);
+        output.print(result, Optional.empty(), full);
       }
     }
     out.flush();
@@ -134,35 +118,23 @@ public record DisturbRun(RunSession session, boolean json, boolean full) {
 
   private int finish(RunOutcome outcome) {
     BenchResult result = outcome.result();
-    DisturbAnswer answer = DisturbAnswer.of(result).orElseThrow();
+    Presenter presenter = Presenter.of(result);
     PrintWriter to = session.command().commandLine().getOut();
     if (json) {
-      CommandOutput.print(session.command(), sink -> DisturbJson.write(result, sink));
-    } else if (outcome.measured() && full) {
-      new SummaryOutput(session.surroundings().screen(), to).printFull(result);
+      CommandOutput.print(
+          session.command(), sink -> presenter.writeJson(outcome.directory(), sink));
+
     } else if (outcome.measured()) {
-      new SummaryOutput(session.surroundings().screen(), to).printDisturbed(result);
+      new SummaryOutput(session.surroundings().screen(), to)
+          .print(result, outcome.directory(), full);
     }
     to.flush();
     outcome.directory().ifPresent(this::sayFiles);
-    return session.end(outcome, code(result, answer));
+    return session.end(outcome, ExitCode.of(presenter.outcome()));
   }
 
   private void sayFiles(Path directory) {
     session.say("Result: " + directory);
     session.say("Report: " + directory.resolve(ResultFiles.PAGE));
-  }
-
-  /** A lost write matters more than how the run ended. */
-  private static int code(BenchResult result, DisturbAnswer answer) {
-    return switch (answer.standing()) {
-      case LOST -> ExitCode.REGRESSION;
-      case PARTIAL ->
-          result.status() == BenchResult.Status.INTERRUPTED
-              ? ExitCode.INTERRUPTED
-              : ExitCode.FAILED;
-      case INVALID -> ExitCode.INVALID;
-      case RESULT, NOISY -> SloOption.code(Summary.of(result));
-    };
   }
 }

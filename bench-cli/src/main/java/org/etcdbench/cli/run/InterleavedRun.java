@@ -27,7 +27,9 @@ import org.etcdbench.core.util.Units;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.SideNames;
+import org.etcdbench.report.doc.Document;
 import org.etcdbench.report.format.ComparisonView;
+import org.etcdbench.report.format.Outcome;
 import org.etcdbench.report.gate.Gate;
 import org.etcdbench.report.gate.GateAnswer;
 import org.etcdbench.report.gate.GateRules;
@@ -40,6 +42,8 @@ import org.etcdbench.report.stats.RankLimit;
 import org.etcdbench.report.summary.ReliableResult;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.Targets;
+import org.etcdbench.report.summary.Title;
+import org.etcdbench.report.view.TuningView;
 import org.etcdbench.runner.Experiment;
 import org.etcdbench.runner.GateRunner;
 import org.etcdbench.runner.RunOutcome;
@@ -151,7 +155,7 @@ final class InterleavedRun {
     List<Variant> measured = new ArrayList<>();
     for (int i = 0; i < outcomes.size(); i++) {
       RunOutcome outcome = outcomes.get(i);
-      int own = RunCommand.code(outcome.result());
+      int own = ExitCode.of(Outcome.ofMeasurement(outcome.result()));
       if (outcome.measured() || outcome.failure().isPresent()) {
         own = session.end(outcome, own);
       }
@@ -203,11 +207,9 @@ final class InterleavedRun {
 
   /** A tuning run has no reference, so the targets of all its variants count. */
   private static int code(boolean tuning, List<BenchResult> results, List<GateAnswer> decisions) {
-    Stream<Integer> codes =
-        tuning
-            ? results.stream().map(Targets::of).map(SloOption::code)
-            : decisions.stream().map(GateCommand::code);
-    return codes.reduce(ExitCode.OK, ExitCode::worse);
+    return tuning
+        ? SloOption.code(results.stream().map(Targets::of))
+        : decisions.stream().map(GateCommand::code).reduce(ExitCode.OK, ExitCode::worse);
   }
 
   private static List<Gate> gates(List<BenchResult> results) {
@@ -229,6 +231,7 @@ final class InterleavedRun {
         complete
             ? gate.judgeUsableTests().map(report -> GateAnswer.of(report, pair.get(1)))
             : Optional.empty();
+    SummaryOutput output = new SummaryOutput(surroundings.screen(), out);
     if (full) {
       if (allUsable && decision.isPresent()) {
         DocumentPrinter.FULL.print(GateView.of(decision.get()), out);
@@ -236,12 +239,10 @@ final class InterleavedRun {
       }
       DocumentPrinter.FULL.print(ComparisonView.of(comparison, pair), out);
     } else if (allUsable && decision.isPresent() && sideBySide(pair.get(0))) {
-      new SummaryOutput(surroundings.screen(), out)
-          .print(new SideBySideView(SideNames.of(pair), pair, decision.get()));
+      output.print(new SideBySideView(SideNames.of(pair), pair, decision.get()).document());
     } else {
-      new SummaryOutput(surroundings.screen(), out)
-          .printInterleaved(
-              new InterleavedView(Summary.of(comparison, pair), decision, allUsable), pair);
+      Summary summary = output.runnable(Summary.of(comparison, pair), pair, List.of());
+      output.print(new InterleavedView(summary, decision, allUsable).document());
     }
     out.println();
   }
@@ -254,10 +255,16 @@ final class InterleavedRun {
     if (results.size() < 2) {
       return;
     }
-    new SummaryOutput(surroundings.screen(), out).printTuning(results, settings);
-    out.println();
+    SummaryOutput output = new SummaryOutput(surroundings.screen(), out);
+    Comparison comparison = Comparison.by(new ComparedKey.OfResult(), results);
+    Summary summary = output.runnable(Summary.of(comparison, results), results, List.of());
+    TuningView view =
+        new TuningView(Title.subject(results, comparison), summary, comparison, settings);
+    for (Document document : view.withTargets(results)) {
+      output.print(document);
+      out.println();
+    }
     if (full) {
-      Comparison comparison = Comparison.by(new ComparedKey.OfResult(), results);
       DocumentPrinter.FULL.print(ComparisonView.of(comparison, results), out);
       out.println();
     }

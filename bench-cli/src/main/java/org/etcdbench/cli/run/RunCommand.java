@@ -33,8 +33,8 @@ import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.util.ShellWords;
-import org.etcdbench.report.export.KeptResultJson;
-import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.format.Outcome;
+import org.etcdbench.report.format.Presenter;
 import org.etcdbench.runner.Experiment;
 import org.etcdbench.runner.Fork;
 import org.etcdbench.runner.ResultFiles;
@@ -368,36 +368,34 @@ public final class RunCommand implements Callable<Integer> {
       return ExitCode.OK;
     }
     RunOutcome outcome = outcomes.get(0);
-    int code = code(outcome.result());
-    if (fork.isEmpty() && outcome.measured()) {
-      Summary summary = Summary.of(outcome.result());
-      print(outcome, summary, session.err());
-      code = code == ExitCode.OK ? SloOption.code(summary) : code;
+    if (fork.isPresent() || !outcome.measured()) {
+      return session.end(outcome, ExitCode.of(Outcome.ofMeasurement(outcome.result())));
     }
-    return session.end(outcome, code);
+    Presenter presenter = Presenter.of(outcome.result());
+    print(outcome, presenter, session.err());
+    return session.end(outcome, ExitCode.of(presenter.outcome()));
   }
 
-  private void print(RunOutcome outcome, Summary summary, PrintWriter err) {
+  private void print(RunOutcome outcome, Presenter presenter, PrintWriter err) {
     PrintWriter out = spec.commandLine().getOut();
     Optional<Path> directory = outcome.directory();
     PrecisionText precision = new PrecisionText(outcome, surroundings.screen());
+    SummaryOutput output = new SummaryOutput(surroundings.screen(), out);
     if (json.asked()) {
-      String path = directory.map(Path::toString).orElse("");
-      CommandOutput.print(spec, to -> KeptResultJson.write(outcome.result(), path, to));
+      CommandOutput.print(spec, to -> presenter.writeJson(directory, to));
       precision.print(err);
     } else if (detail.full()) {
       err.println();
-      new SummaryOutput(surroundings.screen(), out).printFull(outcome.result());
+      output.print(presenter.document(), true);
       precision.print(out);
+    } else if (directory.isPresent()) {
+      output.print(outcome.result(), directory, false);
+      precision.print(out);
+      output.printPlaces(directory.get(), presenter.notes());
     } else {
-      SummaryOutput output = new SummaryOutput(surroundings.screen(), out);
       // the error for an unsaved result says how to continue
-      output.print(
-          directory.isPresent() ? summary : summary.withCommand(""),
-          List.of(outcome.result()),
-          directory.stream().toList());
+      output.print(presenter.answer(command -> ""));
       precision.print(out);
-      directory.ifPresent(saved -> output.printPlaces(summary, saved));
     }
     boolean terminal = surroundings.screen().live() != null;
     if (directory.isPresent() && (detail.full() || !terminal)) {
@@ -413,13 +411,5 @@ public final class RunCommand implements Callable<Integer> {
                     + ShellWords.quoted(surroundings.screen().program())
                     + " report --format jmh-table "
                     + ShellWords.quoted(saved.toString())));
-  }
-
-  public static int code(BenchResult result) {
-    return switch (result.status()) {
-      case INTERRUPTED -> ExitCode.INTERRUPTED;
-      case FAILED, PARTIAL -> ExitCode.FAILED;
-      case COMPLETE -> result.valid() ? ExitCode.OK : ExitCode.INVALID;
-    };
   }
 }

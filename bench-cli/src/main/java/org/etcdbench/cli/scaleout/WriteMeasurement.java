@@ -19,7 +19,6 @@ import org.etcdbench.cli.run.ClusterOptions;
 import org.etcdbench.cli.run.CommandListener;
 import org.etcdbench.cli.run.ExistingOptions;
 import org.etcdbench.cli.run.ProfileOptions;
-import org.etcdbench.cli.run.RunCommand;
 import org.etcdbench.cli.run.RunSession;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult;
@@ -32,12 +31,14 @@ import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.util.BuiltInProfiles;
 import org.etcdbench.report.compare.CompletedRuns;
 import org.etcdbench.report.compare.InvocationError;
+import org.etcdbench.report.format.Outcome;
 import org.etcdbench.report.scaleout.SpreadWrites;
 import org.etcdbench.report.summary.EarlyStop;
 import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.Standing;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.util.Results;
+import org.etcdbench.report.view.SummaryView;
 import org.etcdbench.runner.Experiment;
 import org.etcdbench.runner.RunOutcome;
 import org.etcdbench.runner.Runner;
@@ -120,11 +121,10 @@ final class WriteMeasurement {
           outcome.result(), outcome.directory().get(), then, session, surroundings.screen());
     } else if (outcome.measured()) {
       // the summary says why the measurement is unusable, and how to repeat it
-      new SummaryOutput(surroundings.screen(), session.err())
-          .print(
-              suggestingThisCommand(outcome.result()),
-              List.of(outcome.result()),
-              outcome.directory().stream().toList());
+      SummaryOutput output = new SummaryOutput(surroundings.screen(), session.err());
+      Summary summary = suggestingThisCommand(outcome.result());
+      List<Path> saved = outcome.directory().stream().toList();
+      output.print(SummaryView.of(output.runnable(summary, List.of(outcome.result()), saved)));
     }
     return session.end(outcome, code);
   }
@@ -166,7 +166,7 @@ final class WriteMeasurement {
             .flatMap(Results::findings)
             .anyMatch(finding -> finding.code() == Finding.Code.PROBE_LATENCY);
     if (stopped || result.status() != BenchResult.Status.COMPLETE) {
-      return RunCommand.code(result);
+      return ExitCode.of(Outcome.ofMeasurement(result));
     }
     List<Verdict> needed =
         result.scenarios().stream()

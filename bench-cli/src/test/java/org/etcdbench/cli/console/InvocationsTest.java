@@ -52,17 +52,11 @@ class InvocationsTest {
     assertThat(suggested(result)).isEmpty();
   }
 
-  @Test
-  void leavesACommandThatWasGivenAsTextUnchanged() {
-    Summary summary = Summary.of(recorded("quick")).withCommand("make bench");
-
-    assertThat(Invocations.runnable(summary, List.of(), List.of(), "eb").standing().command())
-        .isEqualTo("make bench");
-  }
-
   private static String suggested(BenchResult result) {
-    return Invocations.runnable(
-            Summary.of(result), List.of(result), List.of(), "/my tools/etcd-bench")
+    return Summary.of(result)
+        .withCommand(
+            command ->
+                Invocations.runnable(command, List.of(result), List.of(), "/my tools/etcd-bench"))
         .standing()
         .command();
   }

@@ -275,6 +275,16 @@ public record BenchResult(
     return Optional.ofNullable(disturbance);
   }
 
+  /** Returns the figures for each database and run; empty unless this is a storage test. */
+  public Optional<List<StorageRun>> storageRuns() {
+    return disturbed().map(DisturbResult::storage);
+  }
+
+  /** Returns whether an acknowledged write or a renewed lease was lost. */
+  public boolean lostData() {
+    return disturbance != null && (disturbance.lostWrites() || disturbance.lostLeases());
+  }
+
   /** Returns the capacity search results; may be empty. */
   public List<CapacityResult> searches() {
     return capacities == null ? List.of() : capacities;

@@ -26,4 +26,12 @@ public record DisturbResult(
   public Optional<WriteAudit> audited() {
     return Optional.ofNullable(audit);
   }
+
+  public boolean lostWrites() {
+    return audit != null && !audit.clean();
+  }
+
+  public boolean lostLeases() {
+    return leases != null && !leases.clean();
+  }
 }

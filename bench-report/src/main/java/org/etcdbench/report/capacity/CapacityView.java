@@ -73,10 +73,6 @@ public final class CapacityView {
             .toList();
   }
 
-  public static Document of(BenchResult result) {
-    return of(result, ResultCommand::text);
-  }
-
   /**
    * The report with a terminal's form of any suggested command.
    *

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.metric.Measured;
@@ -102,7 +101,7 @@ public record Comparison(ComparedKey key, List<String> values, List<Group> group
    * rate. Falls back to cluster size, so that no scenario is hidden.
    */
   public static ScenarioKey mostTelling(BenchResult result) {
-    if (result.disturbed().map(DisturbResult::storage).isPresent()) {
+    if (result.storageRuns().isPresent()) {
       return ScenarioKey.DB_SIZE;
     }
     return PREFERRED_KEYS.stream()

@@ -2,6 +2,7 @@ package org.etcdbench.report.compare;
 
 import java.util.List;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.ResultKind;
 
 /** Chooses what a single result is compared by, if the user does not say. */
 public final class DefaultComparison {
@@ -13,7 +14,7 @@ public final class DefaultComparison {
    */
   public static Comparison of(BenchResult result) {
     Comparison usual = Comparison.by(Comparison.mostTelling(result), result);
-    if (compares(usual) || result.disturbed().isPresent() || !result.searches().isEmpty()) {
+    if (compares(usual) || result.kind() != ResultKind.RUN) {
       return usual;
     }
     return Parameters.varyingSettings(result.scenarios()).stream()

@@ -27,7 +27,6 @@ import org.etcdbench.core.util.Units;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.summary.DisturbedEvent;
 import org.etcdbench.report.summary.Objective;
-import org.etcdbench.report.summary.StorageSize;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.util.Groups;
 import org.etcdbench.report.util.Results;
@@ -136,7 +135,7 @@ public record DisturbAnswer(
   /** One sentence for each of the user's targets. */
   static Stream<String> targets(BenchResult result) {
     // a storage result checks its targets by phase instead of over the whole run
-    return StorageSize.of(result).isPresent()
+    return result.storageRuns().isPresent()
         ? Stream.empty()
         : Summary.of(result).objectives().stream().flatMap(objective -> targets(objective));
   }
@@ -215,7 +214,7 @@ public record DisturbAnswer(
   }
 
   private static Standing standing(BenchResult result, DisturbResult disturbed) {
-    if (lostWrites(disturbed) || lostLeases(disturbed)) {
+    if (result.lostData()) {
       return Standing.LOST;
     }
     boolean all = disturbed.steps().stream().allMatch(step -> step.failed().isEmpty());
@@ -226,14 +225,6 @@ public record DisturbAnswer(
       return Standing.INVALID;
     }
     return effects(result, disturbed).tooNoisy() ? Standing.NOISY : Standing.RESULT;
-  }
-
-  private static boolean lostWrites(DisturbResult disturbed) {
-    return disturbed.audited().filter(audit -> !audit.clean()).isPresent();
-  }
-
-  private static boolean lostLeases(DisturbResult disturbed) {
-    return Stream.ofNullable(disturbed.leases()).anyMatch(audit -> !audit.clean());
   }
 
   private static boolean lacksAudit(BenchResult result, DisturbResult disturbed) {
@@ -313,7 +304,7 @@ public record DisturbAnswer(
     }
     LeaseAudit leases = disturbed.leases();
     if (leases != null) {
-      boolean first = lostLeases(disturbed) && !lostWrites(disturbed);
+      boolean first = disturbed.lostLeases() && !disturbed.lostWrites();
       sentences.addAll(
           first ? 0 : sentences.size(),
           LeaseSentences.of(leases, disturbed.steps(), runs(disturbed.steps())));

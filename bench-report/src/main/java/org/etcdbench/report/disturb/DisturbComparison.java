@@ -179,6 +179,11 @@ public record DisturbComparison(List<Side> sides) {
     return sentences;
   }
 
+  /** Whether the sides are storage tests, for which {@link StorageComparison} applies instead. */
+  public boolean isOfStorage() {
+    return sides.get(0).result().storageRuns().isPresent();
+  }
+
   private boolean unmeasured() {
     return sides.stream()
         .flatMap(side -> side.answer().events().stream())

@@ -7,7 +7,6 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.math3.stat.StatUtils;
-import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.StorageRun;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.report.stats.Interval;
@@ -132,7 +131,7 @@ public record StorageComparison(List<DisturbComparison.Side> sides) {
   }
 
   private static List<StorageRun> runs(DisturbComparison.Side side) {
-    return side.result().disturbed().map(DisturbResult::storage).orElse(List.of());
+    return side.result().storageRuns().orElse(List.of());
   }
 
   /** The number of rounds that all sides finished. */

@@ -8,11 +8,13 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.report.doc.Document;
 import org.etcdbench.report.doc.PageLimits;
+import org.etcdbench.report.doc.Section;
 import org.etcdbench.report.scaleout.ForecastView;
 import org.etcdbench.report.scaleout.SavedForecast;
+import org.etcdbench.report.view.SummaryView;
 import org.etcdbench.report.view.detail.PageSeries;
 import org.etcdbench.report.view.detail.ReportContext;
-import org.etcdbench.report.view.detail.RunNotes;
+import org.etcdbench.report.view.detail.RunView;
 import org.etcdbench.report.write.HtmlWriter;
 
 /** The full report with charts, as a self-contained HTML page. */
@@ -65,7 +67,12 @@ record HtmlFormat(String title, Optional<SavedForecast> forecast)
   public void write(BenchResult result, PageSeries series, Set<String> beside, Appendable out)
       throws IOException {
     ReportContext context = ReportContext.of(result);
-    Document measured = Views.page(result, context, RunNotes.of(result), series, beside);
+    List<Section> sections = RunView.forPage(result, series, beside);
+    Document measured =
+        Presenter.of(result)
+            .pageAnswer()
+            .withContext(SummaryView.context(result))
+            .plus(() -> sections);
     Document page = forecast.map(first -> ForecastView.leading(first, measured)).orElse(measured);
     String tool = "etcd-bench " + result.environment().toolVersion();
     HtmlWriter.write(

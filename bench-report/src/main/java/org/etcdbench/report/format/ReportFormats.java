@@ -5,11 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.report.capacity.CapacityJUnit;
 import org.etcdbench.report.doc.Document;
 import org.etcdbench.report.export.BenchmarkActionFormat;
 import org.etcdbench.report.export.CsvFormat;
-import org.etcdbench.report.export.JUnitFormat;
 import org.etcdbench.report.export.JmhTableFormat;
 import org.etcdbench.report.export.PerfdashFormat;
 import org.etcdbench.report.export.TestTable;
@@ -42,7 +40,8 @@ public final class ReportFormats {
                   new Export("jmh", "jmh.json", JmhJson::write),
                   new Export("json", "comparison.json", ComparisonJson::write),
                   new Export("csv", "results.csv", CsvFormat::write),
-                  new Export("junit", "junit.xml", ReportFormats::writeJUnit),
+                  new Export(
+                      "junit", "junit.xml", (result, out) -> Presenter.of(result).writeJUnit(out)),
                   // perfdash finds files by the prefix that etcd uses
                   new Export(
                       "perfdash", "EtcdAPI_benchmark_etcd-bench.json", PerfdashFormat::write),
@@ -73,7 +72,7 @@ public final class ReportFormats {
   private record Text(String name, String fileName, DocumentWriter writer) implements ReportFormat {
     @Override
     public void write(BenchResult result, Appendable out) throws IOException {
-      writer.write(Views.of(result), out);
+      writer.write(Presenter.of(result).document(), out);
     }
 
     @Override
@@ -90,15 +89,6 @@ public final class ReportFormats {
   private static ReportFormat benchmarkAction(String name, Metric.Better better) {
     return new Export(
         name, name + ".json", (result, out) -> BenchmarkActionFormat.write(result, better, out));
-  }
-
-  private static void writeJUnit(BenchResult result, Appendable out) throws IOException {
-    if (result.searches().isEmpty()) {
-      JUnitFormat.write(result, out);
-    } else {
-      // the rows of a capacity search are trials, and some overload the cluster on purpose
-      CapacityJUnit.write(result, out);
-    }
   }
 
   /** The names of all formats, starting with the summary. */

@@ -98,13 +98,7 @@ public final class ResultCommand {
           .without(OVERRIDING)
           .without("--resume", "--precision", "--max-time", "--pprof");
     }
-    String name =
-        switch (result.kind()) {
-          case RUN -> "run";
-          case CAPACITY -> "capacity";
-          case DISTURBANCE -> "disturb";
-        };
-    ResultCommand plain = new ResultCommand(name, List.of());
+    ResultCommand plain = new ResultCommand(result.kind().command(), List.of());
     return result.environment().kindOfCluster().map(kind -> plain.on(kind, result)).orElse(plain);
   }
 

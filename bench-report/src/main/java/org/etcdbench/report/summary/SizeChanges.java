@@ -150,7 +150,7 @@ public record SizeChanges(
 
   /** An import may well be from the machines of another import or of an existing cluster. */
   private static boolean areMeasuredOnDifferentMachines(List<BenchResult> results) {
-    return results.stream().allMatch(result -> !result.imported() && result.searches().isEmpty())
+    return results.stream().allMatch(result -> !result.imported() && !result.kind().hasTrials())
         && !machines(results.get(0).environment()).equals(machines(results.get(1).environment()));
   }
 

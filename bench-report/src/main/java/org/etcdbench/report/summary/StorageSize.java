@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.StorageRun;
 import org.etcdbench.core.scenario.Database;
 import org.etcdbench.report.util.Groups;
@@ -23,7 +22,7 @@ public record StorageSize(Database database, String label, List<StorageRun> runs
 
   /** The databases of a result by ascending size; empty unless it is a storage result. */
   public static Optional<List<StorageSize>> of(BenchResult result) {
-    return result.disturbed().map(DisturbResult::storage).map(StorageSize::of);
+    return result.storageRuns().map(StorageSize::of);
   }
 
   private static List<StorageSize> of(List<StorageRun> runs) {

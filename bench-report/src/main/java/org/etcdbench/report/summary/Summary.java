@@ -3,6 +3,7 @@ package org.etcdbench.report.summary;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.scenario.ScenarioKey;
@@ -98,9 +99,12 @@ public record Summary(
     return kind == ResultKind.RUN ? headline.changes() : List.of();
   }
 
-  /** Returns a copy with another suggested command, which may be empty. */
-  public Summary withCommand(String command) {
-    return with(new Standing(standing.badge(), standing.reason(), command, null));
+  /** Returns a copy with another text for the suggested command, if any; an empty one omits it. */
+  public Summary withCommand(Function<ResultCommand, String> text) {
+    ResultCommand suggestion = standing.suggestion();
+    return suggestion == null
+        ? this
+        : with(new Standing(standing.badge(), standing.reason(), text.apply(suggestion), null));
   }
 
   /** Returns a copy with another suggested command, which a terminal can adapt. */

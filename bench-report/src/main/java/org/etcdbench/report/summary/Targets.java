@@ -27,7 +27,7 @@ public record Targets(ComparedKey key, List<String> values, List<Objective> obje
 
   /** Checks the stored targets. A capacity search has none: its trials miss them on purpose. */
   public static Targets of(BenchResult result) {
-    return result.profile().objectives().isEmpty() || !result.searches().isEmpty()
+    return result.profile().objectives().isEmpty() || result.kind().hasTrials()
         ? NONE
         : of(Summary.of(result));
   }

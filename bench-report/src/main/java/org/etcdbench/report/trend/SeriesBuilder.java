@@ -11,6 +11,7 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.MethodRevisions;
+import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.ScenarioSummary;
 import org.etcdbench.core.scenario.Scenario;
@@ -54,7 +55,7 @@ final class SeriesBuilder {
   private void add(ResultSummary result, Optional<Pairs.Pair> pair) {
     TestBed bed = pair.map(TestBed::of).orElseGet(() -> TestBed.of(result));
     newest.put(bed, result);
-    if (!result.searches().isEmpty()) {
+    if (result.kind() == ResultKind.CAPACITY) {
       // the rows of a capacity search are trial rates, which differ between searches
       SearchedCapacity.of(result).forEach(test -> add(bed, result, test));
       return;

@@ -2,12 +2,14 @@ package org.etcdbench.report.trend;
 
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import org.etcdbench.core.result.EnvironmentKey;
 import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.ResultSummary;
 
 /**
@@ -37,12 +39,9 @@ public record TestBed(String profile, Map<EnvironmentKey, String> where, Optiona
         .filter(TestBed::has)
         .forEach(key -> where.put(key, key.of(result.environment())));
     String profile = result.profile().name();
+    String kind = result.kind().name().toLowerCase(Locale.ROOT);
     return new TestBed(
-        switch (result.kind()) {
-          case RUN -> profile;
-          case CAPACITY -> "capacity of " + profile;
-          case DISTURBANCE -> "disturbance of " + profile;
-        },
+        result.kind() == ResultKind.RUN ? profile : kind + " of " + profile,
         where,
         OptionalInt.empty());
   }

@@ -43,12 +43,11 @@ public final class SummaryView {
     return new SummaryView(summary).document(figures(summary), false);
   }
 
-  /** Adds the context and the next step, which only the HTML page shows. */
+  /** Adds the next step, which only the HTML page shows. */
   public static Document of(Summary summary, BenchResult result) {
     boolean local = Results.isLocal(result);
     return new SummaryView(summary)
-        .document(figures(summary), local && summary.standing().badge() == Standing.Badge.RESULT)
-        .withContext(context(result));
+        .document(figures(summary), local && summary.standing().badge() == Standing.Badge.RESULT);
   }
 
   /**

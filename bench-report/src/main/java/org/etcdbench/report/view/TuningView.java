@@ -9,6 +9,8 @@ import java.util.function.DoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.access.Secrets;
+import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.report.compare.Comparison;
@@ -28,6 +30,7 @@ import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.Change;
 import org.etcdbench.report.summary.Standing;
 import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.Targets;
 import org.etcdbench.report.util.Texts;
 
 /**
@@ -61,13 +64,26 @@ public record TuningView(
       blocks.add(
           new Block.Facts(
               IntStream.range(0, settings.size())
-                  .mapToObj(i -> new Block.Fact(label(i), assignments(i)))
+                  .mapToObj(i -> new Block.Fact(label(i), assignments(i, " ")))
                   .toList()));
     }
     blocks.add(new Block.Prose(String.join(" ", summary.conditions())));
     blocks.add(new Block.Facts(SummaryView.warnings(summary)));
     return Document.of(
         subject + ": values of " + String.join(", ", settings.get(0).keySet()), blocks);
+  }
+
+  /** The document, followed by one for the targets of each result that has any. */
+  public List<Document> withTargets(List<BenchResult> results) {
+    List<Document> documents = new ArrayList<>(List.of(document()));
+    for (int i = 0; i < results.size(); i++) {
+      Targets targets = Targets.of(results.get(i));
+      if (!targets.objectives().isEmpty()) {
+        String title = Secrets.UNKNOWN.hidden("Targets with " + assignments(i, ", "));
+        documents.add(Document.of(title, List.of(TargetNotes.of(targets))));
+      }
+    }
+    return documents;
   }
 
   /** Omits the parts of a mix, because members' costs are known only for the whole. */
@@ -111,7 +127,7 @@ public record TuningView(
     return new Block.Answer(
         AnswerView.tone(standing.badge()),
         standing.badge().name(),
-        "Compared with " + (numbered() ? label(0) : assignments(0)) + ", " + outcome(kinds),
+        "Compared with " + (numbered() ? label(0) : assignments(0, " ")) + ", " + outcome(kinds),
         List.of(),
         List.of(),
         List.of(),
@@ -189,9 +205,9 @@ public record TuningView(
     return String.join(", ", setting.values());
   }
 
-  private String assignments(int result) {
+  private String assignments(int result, String separator) {
     return settings.get(result).entrySet().stream()
         .map(setting -> setting.getKey() + "=" + setting.getValue())
-        .collect(Collectors.joining(" "));
+        .collect(Collectors.joining(separator));
   }
 }

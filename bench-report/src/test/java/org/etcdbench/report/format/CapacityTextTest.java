@@ -21,6 +21,7 @@ import org.etcdbench.report.capacity.CapacityChange;
 import org.etcdbench.report.capacity.CapacityJson;
 import org.etcdbench.report.capacity.CapacityView;
 import org.etcdbench.report.summary.CapacitySamples;
+import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.write.TerminalWriter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +32,8 @@ class CapacityTextTest {
   void givesTheEstimateItsIntervalAndAPlanningRateAndThenTheTrialsByRate() throws IOException {
     StringBuilder out = new StringBuilder();
 
-    TerminalWriter.USUAL.writeSummary(CapacityView.of(result(CapacitySamples.fitted())), out);
+    TerminalWriter.USUAL.writeSummary(
+        CapacityView.of(result(CapacitySamples.fitted()), ResultCommand::text), out);
 
     assertThat(out.toString().replaceAll("\\s+", " "))
         .containsSubsequence(
@@ -49,7 +51,7 @@ class CapacityTextTest {
     StringBuilder out = new StringBuilder();
 
     new TerminalWriter(160, false)
-        .writeFull(CapacityView.of(result(CapacitySamples.watched())), out);
+        .writeFull(CapacityView.of(result(CapacitySamples.watched()), ResultCommand::text), out);
 
     assertThat(out.toString().replaceAll("\\s+", " "))
         .contains("5,000 put 6.0 15.8 0.10%", "5,800 watch 190 (g) 310 69%");
@@ -68,7 +70,8 @@ class CapacityTextTest {
   void anOlderResultGetsItsEstimateFromThePassingAndFailingRates() throws IOException {
     StringBuilder out = new StringBuilder();
 
-    TerminalWriter.USUAL.writeSummary(CapacityView.of(result(search(3, 4200, 4600, 600))), out);
+    TerminalWriter.USUAL.writeSummary(
+        CapacityView.of(result(search(3, 4200, 4600, 600)), ResultCommand::text), out);
 
     assertThat(out.toString().replaceAll("\\s+", " "))
         .containsSubsequence(
@@ -138,7 +141,7 @@ class CapacityTextTest {
   void theFullReportAddsLateEpisodesAndWhyEachRateWasTried() throws IOException {
     StringBuilder out = new StringBuilder();
     new TerminalWriter(160, false)
-        .writeFull(CapacityView.of(result(search(3, 4200, 4600, 600))), out);
+        .writeFull(CapacityView.of(result(search(3, 4200, 4600, 600)), ResultCommand::text), out);
 
     assertThat(out.toString())
         .containsPattern(

@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.report.compare.Comparison;
@@ -27,7 +28,6 @@ import org.etcdbench.report.doc.Table;
 import org.etcdbench.report.export.KeptResultJson;
 import org.etcdbench.report.format.ComparisonJson;
 import org.etcdbench.report.format.ReportFormats;
-import org.etcdbench.report.format.Views;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.HeadlineChange.Basis;
 import org.etcdbench.report.summary.HeadlineChange.Quantity;
@@ -122,7 +122,7 @@ class AgreementTest {
       assertSameAsRow(change, report);
       texts.forEach(text -> assertPrinted(change, text));
     }
-    if (Views.specialized(result).isEmpty()) {
+    if (result.kind() == ResultKind.RUN) {
       report.get("targets").forEach(target -> texts.forEach(text -> assertVerdict(target, text)));
       String conclusion = Summary.of(result).headline().conclusion();
       texts.forEach(text -> assertThat(text).contains(conclusion));
@@ -141,7 +141,7 @@ class AgreementTest {
       assertThat(other.get("headline")).isEqualTo(report.get("headline"));
       assertThat(other.get("targets")).isEqualTo(report.get("targets"));
     }
-    if (Views.specialized(result).isEmpty()) {
+    if (result.kind() == ResultKind.RUN) {
       StringBuilder compare = new StringBuilder();
       ComparisonJson.write(
           Comparison.by(Comparison.mostTelling(result), result),

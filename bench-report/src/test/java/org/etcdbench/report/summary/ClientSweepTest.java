@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.scenario.ScenarioKey;
@@ -19,11 +18,8 @@ import org.etcdbench.report.compare.QuotaBoundary;
 import org.etcdbench.report.compare.SweptSetting;
 import org.etcdbench.report.doc.Block;
 import org.etcdbench.report.doc.Document;
-import org.etcdbench.report.format.Views;
+import org.etcdbench.report.format.Presenter;
 import org.etcdbench.report.view.SummaryView;
-import org.etcdbench.report.view.detail.PageSeries;
-import org.etcdbench.report.view.detail.ReportContext;
-import org.etcdbench.report.view.detail.RunNotes;
 import org.etcdbench.report.write.TerminalWriter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,13 +110,7 @@ class ClientSweepTest {
   }
 
   private static List<CurveChart> curves(BenchResult result) throws IOException {
-    Document page =
-        Views.page(
-            result,
-            ReportContext.of(result),
-            RunNotes.of(result),
-            PageSeries.of(List.of()),
-            Set.of());
+    Document page = Presenter.of(result).pageAnswer();
     Block.Graphic first = (Block.Graphic) ((Block.Answer) page.summary().get(0)).evidence().get(0);
     return ((Block.Plots) first.page().get().get(0))
         .figures().stream().map(figure -> (CurveChart) figure.chart()).toList();

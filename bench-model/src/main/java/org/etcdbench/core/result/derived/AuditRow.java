@@ -1,6 +1,7 @@
 package org.etcdbench.core.result.derived;
 
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.KeyOrder;
@@ -31,7 +32,7 @@ public final class AuditRow {
 
   /** Whether this is the last row of its database, and has the audit's keys. */
   public static boolean is(BenchResult result, Scenario test) {
-    return result.disturbed().isPresent()
+    return result.kind() == ResultKind.DISTURBANCE
         && hasKeys(test)
         && result.scenarios().stream()
             .map(ScenarioResult::scenario)

@@ -130,7 +130,7 @@ public final class Summaries {
   /** Derives members' costs from the runs if {@code run.json} does not state them. */
   private static ResultSummary withCosts(Path directory, ResultSummary summary) {
     if (summary.environment().existingCluster()
-        || !summary.searches().isEmpty()
+        || summary.kind().hasTrials()
         || summary.scenarios().stream().anyMatch(row -> row.recordedCosts().isPresent())) {
       return summary;
     }

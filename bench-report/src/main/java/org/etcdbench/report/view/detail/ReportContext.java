@@ -1,13 +1,14 @@
 package org.etcdbench.report.view.detail;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.Sets;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.ScenarioKey;
@@ -30,7 +31,9 @@ public final class ReportContext {
 
   private final Comparison comparison;
   private final Summary summary;
-  private final List<Group> groups = new ArrayList<>();
+
+  /** Built on demand, because a first screen needs only the summary. */
+  private final Supplier<List<Group>> groups = Suppliers.memoize(this::buildGroups);
 
   /** Keyed by identity, because {@code equals} would compare all runs. */
   private final IdentityHashMap<Row, TestRow> tests = new IdentityHashMap<>();
@@ -50,10 +53,14 @@ public final class ReportContext {
   private ReportContext(Comparison comparison, Summary summary) {
     this.comparison = comparison;
     this.summary = summary;
+  }
+
+  private List<Group> buildGroups() {
+    List<Group> built = new ArrayList<>();
     for (RowGroup group : RowGroup.of(comparison)) {
       // the summary has a test for each group
-      TestRow test = summary.tests().get(groups.size());
-      groups.add(new Group(group.label(), name(test), group.rows(), group.pairs()));
+      TestRow test = summary.tests().get(built.size());
+      built.add(new Group(group.label(), name(test), group.rows(), group.pairs()));
       group.rows().forEach(row -> tests.put(row, test));
       if (test.partlyThrottled()) {
         group.rows().stream()
@@ -61,6 +68,7 @@ public final class ReportContext {
             .forEach(withOwnQuota::add);
       }
     }
+    return List.copyOf(built);
   }
 
   /** Compares the rows of a result by its default key. */
@@ -91,7 +99,7 @@ public final class ReportContext {
 
   /** The tests, in the comparison's order. */
   public List<Group> groups() {
-    return Collections.unmodifiableList(groups);
+    return groups.get();
   }
 
   /** Every table and chart below the first screen uses this name, so it spells out the marks. */
@@ -127,11 +135,11 @@ public final class ReportContext {
   }
 
   public Stream<Row> rows() {
-    return groups.stream().flatMap(group -> group.rows().stream());
+    return groups().stream().flatMap(group -> group.rows().stream());
   }
 
   Stream<Pair> pairs() {
-    return groups.stream().flatMap(group -> group.pairs().stream());
+    return groups().stream().flatMap(group -> group.pairs().stream());
   }
 
   /** The user's targets that apply to a row. */

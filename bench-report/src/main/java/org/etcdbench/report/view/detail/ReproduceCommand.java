@@ -82,7 +82,8 @@ record ReproduceCommand(BenchResult result) {
             || (ResultCommand.isRecorded(result) && result.variant().isPresent());
     boolean managed = result.environment().kindOfCluster().filter(ClusterKind::managed).isPresent();
     // the members of a disturbed cluster may have been upgraded
-    return managed && !chosen && result.disturbed().isEmpty() && VERSION.matcher(version).matches()
+    boolean oneVersion = result.kind() != ResultKind.DISTURBANCE;
+    return managed && !chosen && oneVersion && VERSION.matcher(version).matches()
         ? command.with("--etcd-version", version)
         : command;
   }

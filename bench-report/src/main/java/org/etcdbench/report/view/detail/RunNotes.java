@@ -5,7 +5,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.doc.Block;
 
 /**
- * The parts of a report that are sentences rather than figures. Library users may supply their own.
+ * The parts of a report that are sentences rather than figures.
  *
  * @param environment the machine, versions and profile
  * @param generator the results of the load generator's self-checks

@@ -20,9 +20,7 @@ public final class RunView {
 
   /** The sections for a terminal and Markdown, which include JMH's table. */
   public static List<Section> forText(BenchResult result) {
-    return sections(
-            result, ReportContext.of(result), RunNotes.of(result), List.of(jmh(result)), List.of())
-        .stream()
+    return sections(result, ReportContext.of(result), List.of(jmh(result)), List.of()).stream()
         .map(section -> OPEN_IN_TEXT.contains(section.id()) ? section.opened() : section)
         .toList();
   }
@@ -32,31 +30,23 @@ public final class RunView {
    *
    * @param files the names of the files in the page's directory; empty if unknown
    */
-  public static List<Section> forPage(
-      BenchResult result,
-      ReportContext context,
-      RunNotes notes,
-      PageSeries series,
-      Set<String> files)
+  public static List<Section> forPage(BenchResult result, PageSeries series, Set<String> files)
       throws IOException {
+    ReportContext context = ReportContext.of(result);
     List<Section> charts = new ArrayList<>();
     PercentileSection.of(context).ifPresent(charts::add);
     charts.add(TimeSection.of(result, context, series));
     SweepSection.of(context).ifPresent(charts::add);
     return sections(
-        result,
-        context,
-        notes,
-        charts,
-        EnvironmentSection.reproduction(result, !series.isEmpty(), files));
+        result, context, charts, EnvironmentSection.reproduction(result, !series.isEmpty(), files));
   }
 
   private static List<Section> sections(
       BenchResult result,
       ReportContext context,
-      RunNotes notes,
       List<Section> measurements,
       List<Block> reproduction) {
+    RunNotes notes = RunNotes.of(result);
     List<Section> sections = new ArrayList<>();
     if (!context.groups().isEmpty()) {
       sections.add(ComparisonSection.of(context));
