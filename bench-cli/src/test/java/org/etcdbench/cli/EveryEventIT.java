@@ -73,10 +73,7 @@ class EveryEventIT {
         .anyMatch(change -> change.kind() == DisturbStep.SeenChange.Kind.STOPPED_RESPONDING);
     assertThat(run.out()).contains("Impact of each event", "etcd-bench version:");
     assertThat(result.audited().orElseThrow().acknowledged()).isPositive();
-    assertThat(
-            DisturbAnswer.of(ResultFiles.load(directory.resolve("results/latest")))
-                .orElseThrow()
-                .sentences())
+    assertThat(DisturbAnswer.of(ResultFiles.load(directory.resolve("results/latest"))).sentences())
         .anyMatch(sentence -> sentence.matches("The cluster .*: the joins? took .*"));
   }
 

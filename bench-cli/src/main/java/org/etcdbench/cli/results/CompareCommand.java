@@ -10,10 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.DocumentPrinter;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Version;
@@ -189,12 +191,9 @@ public final class CompareCommand implements Callable<Integer> {
             : List.of();
     Comparison named = SideNames.in(comparison, results);
     if (!format.isText()) {
-      CommandOutput.print(
-          spec,
-          format.content(
-              () -> ComparisonView.page(named, results, checks, warnings),
-              out -> ComparisonJson.write(comparison, results, checks, format.maxRows(), out)));
-      return ExitCode.OK;
+      return export(
+          () -> ComparisonView.page(named, results, checks, warnings),
+          out -> ComparisonJson.write(comparison, results, checks, format.maxRows(), out));
     }
     if (detail.full()) {
       DocumentPrinter.FULL.print(ComparisonView.of(named, results), spec.commandLine().getOut());
@@ -235,12 +234,9 @@ public final class CompareCommand implements Callable<Integer> {
       warnAboutIgnoredSpreads();
     }
     if (!format.isText()) {
-      CommandOutput.print(
-          spec,
-          format.content(
-              () -> ComparisonView.page(changes, warnings),
-              out -> ComparisonJson.write(changes, results, format.maxRows(), out)));
-      return ExitCode.OK;
+      return export(
+          () -> ComparisonView.page(changes, warnings),
+          out -> ComparisonJson.write(changes, results, format.maxRows(), out));
     }
     PrintWriter out = spec.commandLine().getOut();
     output()
@@ -264,16 +260,18 @@ public final class CompareCommand implements Callable<Integer> {
               "not comparable: the results have no capacity search with the same test, cluster size and target");
       return ExitCode.NOT_COMPARABLE;
     }
-    if (format.isText()) {
-      changes.forEach(change -> spec.commandLine().getOut().println(change.sentence()));
-      output().print(Document.of("", List.of(SetupDifferenceView.of(results))));
-    } else {
-      CommandOutput.print(
-          spec,
-          format.content(
-              () -> ComparisonView.page(changes, results, warnings),
-              out -> ComparisonJson.writeCapacities(changes, results, out)));
+    if (!format.isText()) {
+      return export(
+          () -> ComparisonView.page(changes, results, warnings),
+          out -> ComparisonJson.writeCapacities(changes, results, out));
     }
+    changes.forEach(change -> spec.commandLine().getOut().println(change.sentence()));
+    output().print(Document.of("", List.of(SetupDifferenceView.of(results))));
+    return ExitCode.OK;
+  }
+
+  private int export(Supplier<Document> page, SideFiles.Content json) {
+    CommandOutput.print(spec, format.content(page, json));
     return ExitCode.OK;
   }
 
@@ -381,25 +379,23 @@ public final class CompareCommand implements Callable<Integer> {
 
   private boolean check(Comparability comparability, ComparedKey compared) {
     List<String> mismatches = comparability.mismatches();
-    if (ignoreFingerprint) {
+    if (ignoreFingerprint || mismatches.isEmpty()) {
       mismatches.forEach(this::warn);
       return true;
     }
     return !refused(
         "not comparable: the results differ in more than the compared key",
         mismatches,
-        List.of(remedy(mismatches, compared) + ", or add --ignore-fingerprint to compare anyway."));
+        List.of(
+            remedy(comparability, compared) + ", or add --ignore-fingerprint to compare anyway."));
   }
 
   /** {@code --by} takes one key, and no setting such as the length of the measurement. */
-  private static String remedy(List<String> mismatches, ComparedKey compared) {
-    return Stream.of(EnvironmentKey.values())
-        .map(EnvironmentKey::label)
-        .filter(key -> compared instanceof ComparedKey.OfResult)
-        .filter(key -> mismatches.stream().allMatch(text -> text.startsWith(key + ": ")))
-        .findFirst()
-        .map(key -> "Use --by " + key)
-        .orElse("Measure again under the same conditions");
+  private static String remedy(Comparability comparability, ComparedKey compared) {
+    Optional<EnvironmentKey> key = comparability.onlyDifferingKey();
+    return key.isPresent() && compared instanceof ComparedKey.OfResult
+        ? "Use --by " + key.get().label()
+        : "Measure again under the same conditions";
   }
 
   /** Prints the reasons for refusing the comparison, and returns whether there are any. */

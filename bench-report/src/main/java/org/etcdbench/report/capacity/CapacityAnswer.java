@@ -33,13 +33,19 @@ import org.etcdbench.report.util.Groups;
  * The capacity of one test at one cluster size, from one or more searches.
  *
  * @param test such as {@code writes to the leader}
+ * @param values such as {@code 4 KiB values}; empty if the name has the size, or there is none
  * @param members cluster size
  * @param searches in execution order; at least one
  * @param bottleneck the bottleneck at the failing rates, with its evidence; empty if unknown
  * @param throttled whether the latencies include the pauses of a CPU quota
  */
 public record CapacityAnswer(
-    String test, int members, List<CapacityResult> searches, String bottleneck, boolean throttled) {
+    String test,
+    Optional<String> values,
+    int members,
+    List<CapacityResult> searches,
+    String bottleneck,
+    boolean throttled) {
   /** Shorter trials miss events that occur only every few minutes, such as compactions. */
   static final double CONFIRMED_SECONDS = 180;
 
@@ -79,6 +85,7 @@ public record CapacityAnswer(
       answers.add(
           new CapacityAnswer(
               words.subject(row) + (details.isEmpty() ? "" : ", " + details),
+              CapacityValues.of(row.scenario(), words.namesValueSize(row)),
               row.scenario().members(),
               searches,
               bottleneck(result, searches),

@@ -110,11 +110,7 @@ public record CapacityChange(
 
   /** The test, with the value size if both sides have the same. */
   private String subject() {
-    String values =
-        Texts.common(
-            Stream.of(base, other)
-                .map(
-                    side -> CapacityValues.of(side.searches().get(0).scenario(), test).orElse("")));
+    String values = Texts.common(Stream.of(base, other).map(side -> side.values().orElse("")));
     return Texts.join(" with ", test, values);
   }
 

@@ -23,6 +23,7 @@ import org.etcdbench.report.capacity.CapacityAnswer.Standing;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.summary.Mark;
 import org.etcdbench.report.summary.Standings;
+import org.etcdbench.report.util.StoredTexts;
 
 /** Builds the sentences of a capacity answer. */
 record CapacitySentences(CapacityAnswer answer) {
@@ -148,7 +149,7 @@ record CapacitySentences(CapacityAnswer answer) {
                                 + targets()
                                 + " even at "
                                 + rate(perSec)
-                                + values().map(" with "::concat).orElse("")
+                                + answer.values().map(" with "::concat).orElse("")
                                 + "."))
         .orElse(
             "No tested rate was shown to meet "
@@ -157,7 +158,7 @@ record CapacitySentences(CapacityAnswer answer) {
                 + subject
                 + " ("
                 + answer.test()
-                + values().map(", "::concat).orElse("")
+                + answer.values().map(", "::concat).orElse("")
                 + ").");
   }
 
@@ -166,11 +167,10 @@ record CapacitySentences(CapacityAnswer answer) {
   }
 
   private String rateWithinTargets(double perSec) {
-    return rate(perSec) + " with " + values().map(size -> size + " and ").orElse("") + targets();
-  }
-
-  private Optional<String> values() {
-    return CapacityValues.of(answer.searches().get(0).scenario(), answer.test());
+    return rate(perSec)
+        + " with "
+        + answer.values().map(size -> size + " and ").orElse("")
+        + targets();
   }
 
   private String asked(double perSec) {
@@ -211,7 +211,7 @@ record CapacitySentences(CapacityAnswer answer) {
     searches.stream()
         .map(CapacityResult::why)
         .filter(why -> !why.isEmpty())
-        .forEach(why -> remarks.add(RowWords.capitalized(sentence(why))));
+        .forEach(why -> remarks.add(RowWords.capitalized(StoredTexts.clause(why) + ".")));
     Optional<String> tooTight = belowIdleLatency(last);
     if (tooTight.isPresent()) {
       remarks.add(tooTight.get());
@@ -237,14 +237,10 @@ record CapacitySentences(CapacityAnswer answer) {
       remarks.add(Mark.THROTTLED.explanation());
     }
     if (!answer.bottleneck().isEmpty()) {
-      remarks.add("Bottleneck: " + sentence(answer.bottleneck()));
+      remarks.add("Bottleneck: " + StoredTexts.clause(answer.bottleneck()) + ".");
     }
     recovery(last).ifPresent(remarks::add);
     return remarks;
-  }
-
-  private static String sentence(String text) {
-    return text.endsWith(".") ? text : text + ".";
   }
 
   private Optional<String> advice(CapacityResult search) {

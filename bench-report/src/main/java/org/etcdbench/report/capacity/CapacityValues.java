@@ -15,14 +15,15 @@ final class CapacityValues {
    * Returns words such as {@code 4 KiB values}; empty if the test has no single setting for the
    * size, or its name already has it.
    */
-  static Optional<String> of(Scenario test, String name) {
+  static Optional<String> of(Scenario test, boolean namesValueSize) {
     if (test.custom() || ScenarioKey.VALUE_SIZE.of(test).isEmpty()) {
       return Optional.empty();
     }
     Data data = test.kinds().get(0).data();
     Integer least = data.leastValueBytes();
     int most = data.valueSizeBytes();
-    if (name.contains(" of " + Units.bytes(least == null ? most : least))) {
+    // the first call of a mix can have another size than the one in the name
+    if (namesValueSize && most == test.data().valueSizeBytes()) {
       return Optional.empty();
     }
     return Optional.of((least == null ? "" : size(least) + " to ") + size(most) + " values");

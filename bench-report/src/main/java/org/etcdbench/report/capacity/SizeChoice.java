@@ -101,13 +101,7 @@ record SizeChoice(BenchResult result, List<CapacityAnswer> answers) {
 
   private String question() {
     String targets = Texts.common(answers.stream().map(CapacityAnswer::targetsText));
-    String values =
-        Texts.common(
-            answers.stream()
-                .map(
-                    one ->
-                        CapacityValues.of(one.searches().get(0).scenario(), one.test())
-                            .orElse("")));
+    String values = Texts.common(answers.stream().map(one -> one.values().orElse("")));
     String conditions = Texts.join(" and ", values, targets);
     return Units.number(perSec())
         + " "

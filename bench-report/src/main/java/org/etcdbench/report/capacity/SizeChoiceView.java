@@ -23,6 +23,7 @@ import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.FaultTolerance;
 import org.etcdbench.report.util.Groups;
+import org.etcdbench.report.util.StoredTexts;
 
 /**
  * The first screen of a check of one rate at several sizes: the answer, and a row for each size.
@@ -78,8 +79,8 @@ final class SizeChoiceView {
                 "With "
                     + Units.count(search.scenario().members(), "member")
                     + ", "
-                    + search.why()
-                    + (search.why().endsWith(".") ? "" : "."))
+                    + StoredTexts.clause(search.why())
+                    + ".")
         .distinct()
         .map(Block.Prose::new)
         .forEach(blocks::add);

@@ -25,6 +25,7 @@ import org.etcdbench.core.result.SetupDifferences;
 import org.etcdbench.core.scenario.PerMemberServers;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.util.Groups;
 import org.etcdbench.report.util.TlsChange;
 
 /**
@@ -53,25 +54,39 @@ public final class Comparability {
 
   /** One sentence for each fingerprint mismatch; empty if the rows are comparable. */
   public List<String> mismatches() {
-    Map<Mismatch, Set<String>> rows = new LinkedHashMap<>();
-    int compared = 0;
+    long compared =
+        comparison.groups().stream()
+            .filter(group -> Groups.differ(group.rows(), Comparison.Row::source))
+            .count();
+    return testsByMismatch().entrySet().stream()
+        .map(entry -> entry.getKey().text() + scope(entry.getValue(), compared))
+        .toList();
+  }
+
+  /** The key of the environment that all fingerprint mismatches are in, if there is one. */
+  public Optional<EnvironmentKey> onlyDifferingKey() {
+    Set<String> names =
+        testsByMismatch().keySet().stream().map(Mismatch::name).collect(Collectors.toSet());
+    return Stream.of(EnvironmentKey.values())
+        .filter(key -> names.equals(Set.of(key.label())))
+        .findFirst();
+  }
+
+  private Map<Mismatch, Set<String>> testsByMismatch() {
+    Map<Mismatch, Set<String>> tests = new LinkedHashMap<>();
     for (Comparison.Group group : comparison.groups()) {
       Comparison.Row base = group.rows().get(0);
-      boolean several = false;
+
       for (Comparison.Row row : group.rows()) {
         if (row.source() != base.source()) {
-          several = true;
+
           for (Mismatch mismatch : mismatches(base, row)) {
-            rows.computeIfAbsent(mismatch, m -> new LinkedHashSet<>()).add(group.label());
+            tests.computeIfAbsent(mismatch, m -> new LinkedHashSet<>()).add(group.label());
           }
         }
       }
-      compared += several ? 1 : 0;
     }
-    int all = compared;
-    return rows.entrySet().stream()
-        .map(entry -> entry.getKey().text() + scope(entry.getValue(), all))
-        .toList();
+    return tests;
   }
 
   /**
@@ -148,7 +163,7 @@ public final class Comparability {
     return lines;
   }
 
-  private static String scope(Set<String> rows, int all) {
+  private static String scope(Set<String> rows, long all) {
     return rows.size() == all ? "" : " (" + String.join(", ", rows) + ")";
   }
 

@@ -208,9 +208,13 @@ public final class RowWords {
 
   /** The request: {@code writes}, or {@code writes of 1KiB} if value sizes vary. */
   public String request(ScenarioResult row) {
-    return names(ScenarioKey.VALUE_SIZE, row)
+    return namesValueSize(row)
         ? operation(row) + " of " + sizes(row.scenario().data())
         : operation(row);
+  }
+
+  public boolean namesValueSize(ScenarioResult row) {
+    return names(ScenarioKey.VALUE_SIZE, row);
   }
 
   private static String sizes(Data data) {

@@ -129,7 +129,7 @@ public final class SizeSentences {
     if (one.shown() == Difference.Shown.TOO_FEW_RUNS) {
       return tooFew(one, p99);
     }
-    return figure(open ? "p50" : "qps", one) + ", " + figure("p99", p99);
+    return figure(one) + ", " + figure(p99);
   }
 
   private static String tooFew(Difference one, Difference p99) {
@@ -148,7 +148,8 @@ public final class SizeSentences {
     return metric.name().replace("latency.", "");
   }
 
-  private static String figure(String name, Difference difference) {
+  private static String figure(Difference difference) {
+    String name = shortName(difference.metric());
     Optional<RatioEstimate> estimate = difference.estimate();
     if (estimate.isEmpty()) {
       return "no " + name + " to compare: " + difference.whyNot();
@@ -162,7 +163,9 @@ public final class SizeSentences {
     String behind = within.isEmpty() ? "" : ", from one run per side";
     return difference.shown() == Difference.Shown.NOTHING
         ? "no significant difference in " + name + " (" + interval + behind + ")"
-        : (name.equals("qps") ? text.ratio() + " the qps" : name + " " + text.ratio())
+        : (difference.metric().equals(Metrics.QPS)
+                ? text.ratio() + " the qps"
+                : name + " " + text.ratio())
             + " ("
             + interval
             + behind

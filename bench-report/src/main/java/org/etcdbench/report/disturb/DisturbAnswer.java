@@ -86,18 +86,25 @@ public record DisturbAnswer(
     return steps.stream().mapToInt(DisturbStep::runNumber).max().orElse(1);
   }
 
-  /** Summarizes a result; empty unless it is a disturb result. */
-  public static Optional<DisturbAnswer> of(BenchResult result) {
-    return result
-        .disturbed()
-        .map(DisturbAnswer::labelled)
-        .map(
-            disturbed ->
-                new DisturbAnswer(
-                    title(result, observed(result) ? " observed" : " disturbed"),
-                    standing(result, disturbed),
-                    Stream.concat(sentences(result, disturbed).stream(), targets(result)).toList(),
-                    disturbed.steps()));
+  /** Summarizes a result, which must be a disturbance. */
+  public static DisturbAnswer of(BenchResult result) {
+    DisturbResult disturbed = labelled(result.disturbed().orElseThrow());
+    return new DisturbAnswer(
+        title(result, observed(result) ? " observed" : " disturbed"),
+        standing(result, disturbed),
+        Stream.concat(sentences(result, disturbed).stream(), targets(result)).toList(),
+        disturbed.steps());
+  }
+
+  /** Says which writes were lost, or else which leases; empty if neither was. */
+  static Optional<String> loss(BenchResult result) {
+    DisturbResult disturbed = result.disturbed().orElseThrow();
+    if (disturbed.lostWrites()) {
+      return disturbed.audited().map(AuditSentence::of);
+    }
+    return Optional.ofNullable(disturbed.leases())
+        .filter(audit -> !audit.clean())
+        .map(audit -> LeaseSentences.lost(audit, runs(disturbed.steps())));
   }
 
   /** Prefixes each step with its database, if the events ran on several databases. */
@@ -265,8 +272,7 @@ public record DisturbAnswer(
   private static List<String> sentences(BenchResult result, DisturbResult disturbed) {
     List<String> audits = audits(result, disturbed);
     DisturbEffects effects = effects(result, disturbed);
-    Standing standing = standing(result, disturbed);
-    List<String> sentences = new ArrayList<>(standing == Standing.LOST ? audits : List.of());
+    List<String> sentences = new ArrayList<>(result.lostData() ? audits : List.of());
     interruption(result, disturbed).ifPresent(sentences::add);
     disturbed.steps().stream()
         .flatMap(step -> step.failed().stream().map(why -> step.event() + " failed: " + why))
@@ -278,7 +284,7 @@ public record DisturbAnswer(
     sentences.addAll(effects.outages());
     effects.pauses().ifPresent(sentences::add);
     sentences.addAll(effects.noise());
-    sentences.addAll(standing == Standing.LOST ? List.of() : audits);
+    sentences.addAll(result.lostData() ? List.of() : audits);
     sentences.addAll(result.valid() ? findings(result) : List.of());
     sentences.addAll(effects.others());
     sentences.addAll(warnings(result));
@@ -323,7 +329,7 @@ public record DisturbAnswer(
     DisturbStep last = disturbed.steps().get(disturbed.steps().size() - 1);
     return Optional.of(
         "The run was interrupted. Its last event began at "
-            + clock(last.atSeconds())
+            + Units.minutesAndSeconds(last.atSeconds())
             + ": "
             + last.what()
             + ".");
@@ -356,10 +362,5 @@ public record DisturbAnswer(
   /** The sentences on noise. */
   static List<String> noise(BenchResult result) {
     return effects(result, result.disturbed().orElseThrow()).noise();
-  }
-
-  /** Formats the time since the load started, such as {@code 1:05}. */
-  public static String clock(double seconds) {
-    return Units.minutesAndSeconds(seconds);
   }
 }

@@ -1,7 +1,6 @@
 package org.etcdbench.report.disturb;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,14 +74,12 @@ final class DisturbCells {
   private static List<List<String>> operations(DisturbStep step) {
     Latency reads = step.probeReads();
     if (reads == null) {
-      return step.impacts().stream().map(DisturbCells::cells).toList();
+      return step.impacts().stream().map(impact -> cells(impact, false)).toList();
     }
     List<List<String>> lines = new ArrayList<>();
     for (RequestImpact impact : step.impacts()) {
       if (impact.requests() > 0) {
-        List<String> cells = new ArrayList<>(cells(impact));
-        Collections.replaceAll(cells, DisturbRows.words(Conclusion.TOO_SHORT), PAUSED);
-        lines.add(cells);
+        lines.add(cells(impact, true));
       }
     }
     String slowest = Units.time(reads.maxNs() / Units.NS_PER_MS);
@@ -91,7 +88,7 @@ final class DisturbCells {
   }
 
   /** The cells of one operation, which follow the time and event columns. */
-  static List<String> cells(RequestImpact impact) {
+  static List<String> cells(RequestImpact impact, boolean paused) {
     if (impact.requests() == 0) {
       return List.of(RequestKind.of(impact).noun(), NOT_MEASURED, "-", "-", "-", "-", "-", "-", "");
     }
@@ -104,7 +101,11 @@ final class DisturbCells {
         time(impact.p99Meanwhile()),
         time(impact.p99After()),
         recovery(List.of(impact)),
-        impact.checked().map(effect -> DisturbRows.words(effect.conclusion())).orElse(""));
+        impact.checked().map(effect -> words(effect.conclusion(), paused)).orElse(""));
+  }
+
+  private static String words(Conclusion conclusion, boolean paused) {
+    return paused && conclusion == Conclusion.TOO_SHORT ? PAUSED : DisturbRows.words(conclusion);
   }
 
   private static String run(DisturbAnswer answer, DisturbStep step) {

@@ -27,6 +27,9 @@ import org.etcdbench.report.summary.DisturbedEvent.Range;
  */
 public record DisturbComparison(List<Side> sides) {
 
+  static final String NOT_COMPARED =
+      "The results are not compared, because one is incomplete, is invalid or has lost writes or leases.";
+
   private static final double ALPHA = 0.05;
 
   public DisturbComparison {
@@ -37,7 +40,7 @@ public record DisturbComparison(List<Side> sides) {
   public record Side(String name, BenchResult result) {
 
     public DisturbAnswer answer() {
-      return DisturbAnswer.of(result).orElseThrow();
+      return DisturbAnswer.of(result);
     }
   }
 
@@ -195,15 +198,14 @@ public record DisturbComparison(List<Side> sides) {
     return switch (answer.standing()) {
       case INVALID -> DisturbAnswer.findings(side.result());
       case NOISY -> DisturbAnswer.noise(side.result());
-      case LOST -> answer.sentences().subList(0, 1);
+      case LOST -> DisturbAnswer.loss(side.result()).stream().toList();
       case PARTIAL, RESULT -> answer.sentences();
     };
   }
 
   private List<String> conclusion() {
     if (!complete()) {
-      return List.of(
-          "The results are not compared, because one is incomplete, is invalid or has lost writes or leases.");
+      return List.of(NOT_COMPARED);
     }
     if (runs() < runsNeeded()) {
       return List.of(

@@ -79,23 +79,19 @@ public final class DisturbJson {
     object.put("format_version", VERSION);
     object.put("result", result.id());
     object.put("profile", result.profile().name());
-    DisturbAnswer.of(result)
-        .ifPresent(
-            answer -> {
-              object.put("standing", lower(answer.standing()));
-              answer.sentences().forEach(object.putArray("answer")::add);
-              array(object, "events", answer.events(), DisturbJson::put);
-            });
+    DisturbAnswer answer = DisturbAnswer.of(result);
+    object.put("standing", lower(answer.standing()));
+    answer.sentences().forEach(object.putArray("answer")::add);
+    array(object, "events", answer.events(), DisturbJson::put);
     StorageJson.put(object, result);
-    List<DisturbStep> steps = result.disturbed().map(DisturbResult::steps).orElse(List.of());
-    array(object, "steps", steps, DisturbJson::put);
-    objectOrNull(
-        object, "audit", result.disturbed().flatMap(DisturbResult::audited), DisturbJson::put);
+    DisturbResult disturbed = result.disturbed().orElseThrow();
+    array(object, "steps", disturbed.steps(), DisturbJson::put);
+    objectOrNull(object, "audit", disturbed.audited(), DisturbJson::put);
     objectOrNull(
         object,
         "lease_audit",
-        result.disturbed().map(DisturbResult::leases),
-        (node, audit) -> put(node, audit, steps));
+        Optional.ofNullable(disturbed.leases()),
+        (node, audit) -> put(node, audit, disturbed.steps()));
     return object;
   }
 

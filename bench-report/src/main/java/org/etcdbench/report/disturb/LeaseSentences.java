@@ -53,7 +53,7 @@ final class LeaseSentences {
             + (2 * seconds >= audit.ttlSeconds() ? ", which can hide a loss." : "."));
   }
 
-  private static String lost(LeaseAudit audit, int runs) {
+  static String lost(LeaseAudit audit, int runs) {
     if (audit.clean()) {
       return "No renewed lease was lost ("
           + audit.leases()

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
@@ -43,12 +42,12 @@ public record StorageAnswer(
   }
 
   private static StorageAnswer of(BenchResult result, List<StorageSize> sizes) {
-    DisturbAnswer events = DisturbAnswer.of(result).orElseThrow();
+    DisturbAnswer events = DisturbAnswer.of(result);
     List<String> sentences = new ArrayList<>(problems(result, events));
     sentences.addAll(targets(result));
     if (!sizes.isEmpty()) {
       StorageSize largest = sizes.get(sizes.size() - 1);
-      sentences.addAll(largest(largest));
+      sentences.add(largest(largest));
       RequiredQuota.sentence(largest.database().sizeBytes()).ifPresent(sentences::add);
     }
     if (sentences.isEmpty()) {
@@ -84,9 +83,7 @@ public record StorageAnswer(
   /** The reasons why the result is incomplete or invalid, if any. */
   static List<String> problems(BenchResult result, DisturbAnswer events) {
     List<String> problems = new ArrayList<>();
-    if (events.standing() == DisturbAnswer.Standing.LOST) {
-      problems.add(events.sentences().get(0));
-    }
+    DisturbAnswer.loss(result).ifPresent(problems::add);
     if (result.status() != BenchResult.Status.COMPLETE) {
       problems.add("The run stopped before all sizes were measured.");
     }
@@ -111,23 +108,13 @@ public record StorageAnswer(
         objectives.stream()
             .map(objective -> objective.slo().text())
             .collect(Collectors.joining(" and "));
-    List<String> sentences = new ArrayList<>();
-    sentences.add(
-        IntStream.range(0, sizes.size())
-            .filter(
-                i ->
-                    objectives.stream()
-                        .allMatch(
-                            objective ->
-                                objective.outcomes().get(i).verdict() == Objective.Verdict.MET))
-            .mapToObj(
-                i ->
-                    Units.spaced(sizes.get(i).label())
-                        + " is the largest measured size that meets "
-                        + names
-                        + ".")
-            .reduce((smaller, larger) -> larger)
-            .orElse("No measured size is shown to meet " + names + "."));
+    String largest = "No measured size is shown to meet ";
+    for (int i = 0; i < sizes.size(); i++) {
+      if (meetsAll(objectives, i)) {
+        largest = Units.spaced(sizes.get(i).label()) + " is the largest measured size that meets ";
+      }
+    }
+    List<String> sentences = new ArrayList<>(List.of(largest + names + "."));
     for (Objective objective : objectives) {
       String name = objectives.size() == 1 ? "it" : objective.slo().text();
       for (Objective.Outcome outcome : objective.outcomes()) {
@@ -153,7 +140,12 @@ public record StorageAnswer(
     return sentences;
   }
 
-  private static List<String> largest(StorageSize size) {
+  private static boolean meetsAll(List<Objective> objectives, int sizeIndex) {
+    return objectives.stream()
+        .allMatch(one -> one.outcomes().get(sizeIndex).verdict() == Objective.Verdict.MET);
+  }
+
+  private static String largest(StorageSize size) {
     List<String> costs = new ArrayList<>();
     size.text(StorageFigure.RESIDENT)
         .ifPresent(memory -> costs.add("a member uses up to " + memory + " of memory"));
@@ -164,10 +156,9 @@ public record StorageAnswer(
     if (costs.size() > 1) {
       costs.set(costs.size() - 1, "and " + costs.get(costs.size() - 1));
     }
-    return List.of(
-        costs.isEmpty()
-            ? "The largest measured size is " + Units.spaced(size.label()) + "."
-            : "With " + Units.spaced(size.label()) + ", " + String.join(", ", costs) + ".");
+    return costs.isEmpty()
+        ? "The largest measured size is " + Units.spaced(size.label()) + "."
+        : "With " + Units.spaced(size.label()) + ", " + String.join(", ", costs) + ".";
   }
 
   private static List<String> caveats(BenchResult result, List<StorageSize> sizes) {

@@ -176,8 +176,7 @@ public record StorageComparison(List<DisturbComparison.Side> sides) {
 
   private List<String> conclusion() {
     if (!complete()) {
-      return List.of(
-          "The results are not compared, because one is incomplete, is invalid or has lost writes or leases.");
+      return List.of(DisturbComparison.NOT_COMPARED);
     }
     List<String> found =
         changes().stream()

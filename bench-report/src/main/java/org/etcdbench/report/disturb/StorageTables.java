@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.util.Units;
+import org.etcdbench.report.doc.Table;
 import org.etcdbench.report.summary.StorageFigure;
 import org.etcdbench.report.summary.StorageSize;
 import org.etcdbench.report.util.PlainTable;
@@ -47,10 +48,10 @@ final class StorageTables {
 
   private StorageTables() {}
 
-  /** The summary's rows for some of the sizes, starting with the headings. */
-  static List<List<String>> brief(StorageAnswer answer, List<StorageSize> sizes) {
-    List<List<String>> rows =
-        new ArrayList<>(List.of(row("", sizes, size -> Units.spaced(size.label()))));
+  /** The summary's table, with a column for each size. */
+  static Table brief(StorageAnswer answer) {
+    List<StorageSize> sizes = answer.sizes();
+    List<List<String>> rows = new ArrayList<>();
     for (Line line : BRIEF) {
       if (!Collections.disjoint(line.figures(), answer.figures())) {
         rows.add(
@@ -67,7 +68,7 @@ final class StorageTables {
                         .collect(Collectors.joining(" / "))));
       }
     }
-    return rows;
+    return Table.of("", "", row("", sizes, size -> Units.spaced(size.label())), 1, rows);
   }
 
   /** Every figure with its range, and the memory of each member. */

@@ -57,11 +57,7 @@ public final class StorageView {
   private StorageView() {}
 
   public static Document of(StorageAnswer answer) {
-    List<List<String>> rows = StorageTables.brief(answer, answer.sizes());
-    List<Block> brief =
-        answer.sizes().isEmpty()
-            ? List.of()
-            : List.of(Table.of("", "", rows.get(0), 1, rows.subList(1, rows.size())));
+    List<Block> brief = answer.sizes().isEmpty() ? List.of() : List.of(StorageTables.brief(answer));
     Block.Answer status =
         DisturbView.status(answer.standing(), answer.sentences(), answer.runs(), true);
     // for a single run, a caveat already gives the reason

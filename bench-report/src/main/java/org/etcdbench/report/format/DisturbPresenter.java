@@ -27,7 +27,7 @@ public record DisturbPresenter(BenchResult result) implements Presenter {
     boolean repeatable = !result.environment().existingCluster();
     return StorageAnswer.of(result)
         .map(StorageView::of)
-        .orElseGet(() -> DisturbView.of(DisturbAnswer.of(result).orElseThrow(), repeatable));
+        .orElseGet(() -> DisturbView.of(DisturbAnswer.of(result), repeatable));
   }
 
   @Override
@@ -43,7 +43,7 @@ public record DisturbPresenter(BenchResult result) implements Presenter {
   /** A lost write matters more than how the run ended. */
   @Override
   public Outcome outcome() {
-    return switch (DisturbAnswer.of(result).orElseThrow().standing()) {
+    return switch (DisturbAnswer.of(result).standing()) {
       case LOST -> Outcome.MISSED;
       case PARTIAL ->
           result.status() == BenchResult.Status.INTERRUPTED ? Outcome.INTERRUPTED : Outcome.FAILED;

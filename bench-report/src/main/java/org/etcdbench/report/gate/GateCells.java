@@ -4,7 +4,6 @@ import static org.etcdbench.core.util.Units.PERCENT;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.DoubleStream;
@@ -20,6 +19,17 @@ final class GateCells {
   private static final double MIN_P = 0.001;
   private static final int MIN_DECIMALS = 3;
   private static final int MAX_DECIMALS = 6;
+
+  /** One line of the table. The cells of an estimate are empty if there is none. */
+  record Row(
+      String metric,
+      String baseline,
+      String now,
+      String ratio,
+      String interval,
+      String effect,
+      String p,
+      String verdict) {}
 
   /** Enough decimal places that no ratio is rounded onto or across a limit. */
   private final int ratioDecimals;
@@ -77,11 +87,10 @@ final class GateCells {
         && figure.candidate().difference().metric().unit() == Metric.Unit.NS;
   }
 
-  /** Returns the metric, baseline, value, ratio, interval, effect size, p-value and verdict. */
-  List<String> row(GatedFigure figure) {
+  Row row(GatedFigure figure) {
     RatioEstimate estimate = figure.candidate().estimate();
     Metric metric = figure.candidate().difference().metric();
-    return List.of(
+    return new Row(
         name(figure),
         metric.unit().format(figure.candidate().difference().base()),
         value(figure),
@@ -102,8 +111,8 @@ final class GateCells {
         + difference.metric().unit().format(difference.other());
   }
 
-  static List<String> errorRow(GatedErrors errors) {
-    return List.of(
+  static Row errorRow(GatedErrors errors) {
+    return new Row(
         "errors",
         percent(errors.knownBaseRate()),
         percent(errors.knownRate()),

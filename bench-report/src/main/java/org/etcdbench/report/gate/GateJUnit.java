@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.etcdbench.report.export.JUnitFormat;
 import org.etcdbench.report.export.TargetCases;
+import org.etcdbench.report.gate.GateCells.Row;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.util.Groups;
 import org.etcdbench.report.write.JUnitXml;
@@ -23,10 +24,6 @@ import org.etcdbench.report.write.JUnitXml;
  */
 public final class GateJUnit {
   private static final String DECIDED = "the result can be compared with the baseline";
-
-  /** Property names for the cells after the metric. Tools rely on these names. */
-  private static final List<String> PROPERTIES =
-      List.of("baseline", "now", "ratio", "95% CI", "pairs", "p", "verdict");
 
   private GateJUnit() {}
 
@@ -49,7 +46,7 @@ public final class GateJUnit {
     Map<GatedRow, List<GateExplanation>> explanations =
         Groups.by(report.explanations(), GateExplanation::row);
     for (GatedFigure figure : report.figures()) {
-      List<String> cells = table.row(figure);
+      Row cells = table.row(figure);
       String name =
           figure.candidate().row().lasting()
               + " "
@@ -58,15 +55,16 @@ public final class GateJUnit {
           testCase(
               className,
               name,
-              cells,
-              GateCells.throttled(figure),
-              outcome(explanations, figure, cells)));
+              outcome(explanations, figure, cells),
+              properties(cells, GateCells.throttled(figure))));
     }
     Set<String> unchecked = Set.copyOf(report.unchecked());
     Function<GatedRow, List<Metric>> skipped = report.skipped();
     for (GatedErrors errors : report.errors()) {
       String name = errors.row().lasting() + " errors";
-      cases.add(testCase(className, name, GateCells.errorRow(errors), false, outcome(errors)));
+      Row cells = GateCells.errorRow(errors);
+      JUnitXml.Outcome outcome = outcome(cells, errors.verdict(), "ERRORS", "");
+      cases.add(testCase(className, name, outcome, properties(cells, false)));
       cases.addAll(notChecked(className, errors.row(), unchecked, skipped.apply(errors.row())));
     }
     for (String test : report.notGated()) {
@@ -99,7 +97,7 @@ public final class GateJUnit {
   }
 
   private static JUnitXml.Case skipped(String className, String name, String reason) {
-    return testCase(className, name, List.of(), false, new JUnitXml.Outcome.Skipped(reason));
+    return testCase(className, name, new JUnitXml.Outcome.Skipped(reason), Map.of());
   }
 
   /** Writes a refusal as a single test case, which has an error unless it missed a target. */
@@ -131,29 +129,33 @@ public final class GateJUnit {
   }
 
   private static JUnitXml.Case decided(String className, JUnitXml.Outcome outcome) {
-    return new JUnitXml.Case(className, DECIDED, Duration.ZERO, outcome, Map.of());
+    return testCase(className, DECIDED, outcome, Map.of());
   }
 
   private static JUnitXml.Case testCase(
-      String className,
-      String name,
-      List<String> cells,
-      boolean throttled,
-      JUnitXml.Outcome outcome) {
-    Map<String, String> figures = new LinkedHashMap<>();
-    for (int i = 1; i < cells.size(); i++) {
-      if (!cells.get(i).isEmpty()) {
-        figures.put(PROPERTIES.get(i - 1), cells.get(i));
-      }
-    }
+      String className, String name, JUnitXml.Outcome outcome, Map<String, String> properties) {
+    return new JUnitXml.Case(className, name, Duration.ZERO, outcome, properties);
+  }
+
+  /** Tools rely on these names. */
+  private static Map<String, String> properties(Row cells, boolean throttled) {
+    Map<String, String> properties = new LinkedHashMap<>();
+    properties.put("baseline", cells.baseline());
+    properties.put("now", cells.now());
+    properties.put("ratio", cells.ratio());
+    properties.put("95% CI", cells.interval());
+    properties.put("pairs", cells.effect());
+    properties.put("p", cells.p());
+    properties.put("verdict", cells.verdict());
+    properties.values().removeIf(String::isEmpty);
     if (throttled) {
-      figures.put("latency_throttled", "true");
+      properties.put("latency_throttled", "true");
     }
-    return new JUnitXml.Case(className, name, Duration.ZERO, outcome, figures);
+    return properties;
   }
 
   private static JUnitXml.Outcome outcome(
-      Map<GatedRow, List<GateExplanation>> explanations, GatedFigure figure, List<String> cells) {
+      Map<GatedRow, List<GateExplanation>> explanations, GatedFigure figure, Row cells) {
     Optional<String> explanation =
         explanations.getOrDefault(figure.candidate().row(), List.of()).stream()
             .filter(ExplanationText::informs)
@@ -166,15 +168,17 @@ public final class GateJUnit {
     return outcome(cells, figure.verdict(), "REGRESSION", addition.orElse(""));
   }
 
-  private static JUnitXml.Outcome outcome(GatedErrors errors) {
-    return outcome(GateCells.errorRow(errors), errors.verdict(), "ERRORS", "");
-  }
-
   private static JUnitXml.Outcome outcome(
-      List<String> cells, GateVerdict verdict, String failure, String addition) {
-    String message = cells.get(cells.size() - 1);
+      Row cells, GateVerdict verdict, String failure, String addition) {
+    String message = cells.verdict();
     String text =
-        cells.get(1) + " before, " + cells.get(2) + " now " + cells.get(3) + " " + cells.get(4);
+        cells.baseline()
+            + " before, "
+            + cells.now()
+            + " now "
+            + cells.ratio()
+            + " "
+            + cells.interval();
     return switch (verdict) {
       case PASS, IMPROVEMENT -> new JUnitXml.Outcome.Passed();
       case INCONCLUSIVE -> new JUnitXml.Outcome.Skipped(message + ": " + text.strip() + addition);

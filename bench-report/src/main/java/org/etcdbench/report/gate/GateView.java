@@ -10,7 +10,6 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.util.Units;
@@ -21,6 +20,7 @@ import org.etcdbench.report.doc.Section;
 import org.etcdbench.report.doc.Table;
 import org.etcdbench.report.doc.Table.Head;
 import org.etcdbench.report.doc.Tone;
+import org.etcdbench.report.gate.GateCells.Row;
 import org.etcdbench.report.trend.LatestDecision;
 import org.etcdbench.report.util.Texts;
 import org.etcdbench.report.view.TargetNotes;
@@ -29,20 +29,20 @@ import org.etcdbench.report.view.TargetNotes;
 public final class GateView {
   private static final int MAX_SUMMARY_TESTS = 8;
 
-  private static final List<Head> HEADS =
-      List.of(
-          Head.text("metric"),
-          Head.figures("baseline"),
-          Head.figures("now"),
-          Head.figures("ratio"),
-          Head.figures("95% CI"),
-          Head.figures("pairwise"),
-          Head.figures("p"),
-          Head.text("verdict"));
-  private static final List<Integer> ALL_COLUMNS =
-      IntStream.range(0, HEADS.size()).boxed().toList();
-  private static final List<Integer> FAILURE_COLUMNS = List.of(0, 1, 2, 3, 4, 7);
-  private static final List<Integer> SUMMARY_COLUMNS = List.of(0, 1, 2, 3, 7);
+  private static final Column METRIC = new Column(Head.text("metric"), row -> "  " + row.metric());
+  private static final Column BASELINE = new Column(Head.figures("baseline"), Row::baseline);
+  private static final Column NOW = new Column(Head.figures("now"), Row::now);
+  private static final Column RATIO = new Column(Head.figures("ratio"), Row::ratio);
+  private static final Column INTERVAL = new Column(Head.figures("95% CI"), Row::interval);
+  private static final Column EFFECT = new Column(Head.figures("pairwise"), Row::effect);
+  private static final Column P = new Column(Head.figures("p"), Row::p);
+  private static final Column VERDICT = new Column(Head.text("verdict"), Row::verdict);
+  private static final List<Column> ALL_COLUMNS =
+      List.of(METRIC, BASELINE, NOW, RATIO, INTERVAL, EFFECT, P, VERDICT);
+  private static final List<Column> FAILURE_COLUMNS =
+      List.of(METRIC, BASELINE, NOW, RATIO, INTERVAL, VERDICT);
+  private static final List<Column> SUMMARY_COLUMNS =
+      List.of(METRIC, BASELINE, NOW, RATIO, VERDICT);
 
   private static final String ROBUST_RATIO =
       "Each ratio is a robust estimate from the individual runs, not now / baseline.";
@@ -52,7 +52,7 @@ public final class GateView {
    *
    * @param notQuotient whether dividing its two figures does not give its ratio
    */
-  private record Check(GateVerdict verdict, List<String> cells, boolean notQuotient) {
+  private record Check(GateVerdict verdict, Row cells, boolean notQuotient) {
     boolean failed() {
       return verdict == GateVerdict.REGRESSION;
     }
@@ -61,6 +61,8 @@ public final class GateView {
       return verdict == GateVerdict.INCONCLUSIVE;
     }
   }
+
+  private record Column(Head head, Function<Row, String> cell) {}
 
   private record Test(String label, List<Check> checks) {}
 
@@ -310,7 +312,7 @@ public final class GateView {
     return tests;
   }
 
-  private static Table table(List<Test> tests, List<Integer> columns) {
+  private static Table table(List<Test> tests, List<Column> columns) {
     List<Table.Body> bodies = new ArrayList<>();
     for (Test test : tests) {
       List<Table.Line> lines = test.checks().stream().map(check -> line(check, columns)).toList();
@@ -319,16 +321,15 @@ public final class GateView {
     boolean robust =
         tests.stream().flatMap(test -> test.checks().stream()).anyMatch(Check::notQuotient);
     return new Table(
-        "", robust ? ROBUST_RATIO : "", columns.stream().map(HEADS::get).toList(), bodies);
+        "", robust ? ROBUST_RATIO : "", columns.stream().map(Column::head).toList(), bodies);
   }
 
-  private static Table.Line line(Check check, List<Integer> columns) {
+  private static Table.Line line(Check check, List<Column> columns) {
     Tone tone = check.failed() ? Tone.BAD : Tone.NEUTRAL;
     return new Table.Line(
         false,
         columns.stream()
-            .map(column -> (column == 0 ? "  " : "") + check.cells().get(column))
-            .map(text -> new Table.Cell(text, "", tone))
+            .map(column -> new Table.Cell(column.cell().apply(check.cells()), "", tone))
             .toList());
   }
 }

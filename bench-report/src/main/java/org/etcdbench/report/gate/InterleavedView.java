@@ -3,7 +3,6 @@ package org.etcdbench.report.gate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.etcdbench.report.doc.Block;
 import org.etcdbench.report.doc.Document;
 import org.etcdbench.report.summary.Summary;
@@ -30,32 +29,30 @@ public record InterleavedView(Summary summary, Optional<GateAnswer> decision, bo
   }
 
   private List<String> verdict() {
-    if (allUsable) {
-      return decision.map(this::sentences).orElse(List.of());
+    if (decision.isEmpty()) {
+      return allUsable ? List.of() : List.of("NO DECISION: the results are incomplete or invalid.");
     }
-    return decision
-        .map(
-            answer ->
-                List.of(
-                    "NO DECISION: some tests could not be compared.",
-                    "Other tests: " + sentences(answer).get(0)))
-        .orElse(List.of("NO DECISION: the results are incomplete or invalid."));
+    GateAnswer answer = decision.get();
+    if (!allUsable) {
+      return List.of(
+          "NO DECISION: some tests could not be compared.", "Other tests: " + sentence(answer));
+    }
+    String detectable = hasTooFewRuns(answer) ? "" : GateSentences.detectable(answer.report());
+    return detectable.isEmpty() ? List.of(sentence(answer)) : List.of(sentence(answer), detectable);
   }
 
-  private List<String> sentences(GateAnswer answer) {
-    GateReport report = answer.report();
-    if (report.blind() && answer.outcome() != GateAnswer.Outcome.FAILED) {
-      return List.of(
-          "INCONCLUSIVE: there are too few runs to tell whether "
-              + summary.values().get(summary.values().size() - 1)
-              + " is worse than "
-              + summary.values().get(0)
-              + ".");
-    }
+  private static boolean hasTooFewRuns(GateAnswer answer) {
+    return answer.report().blind() && answer.outcome() != GateAnswer.Outcome.FAILED;
+  }
 
-    return Stream.of(GateSentences.decision(answer), GateSentences.detectable(report))
-        .filter(text -> !text.isEmpty())
-        .toList();
+  private String sentence(GateAnswer answer) {
+    return hasTooFewRuns(answer)
+        ? "INCONCLUSIVE: there are too few runs to tell whether "
+            + summary.values().get(summary.values().size() - 1)
+            + " is worse than "
+            + summary.values().get(0)
+            + "."
+        : GateSentences.decision(answer);
   }
 
   /**

@@ -57,9 +57,8 @@ final class UsualRanges {
   }
 
   private static String text(Metric.Unit unit, Interval usual) {
-    String low = unit.format(usual.low());
-    String high = unit.format(usual.high());
-    return low.equals(high) ? high : low.replace(unit.scaledSymbol(), "").strip() + " to " + high;
+    String low = unit.number(usual.low());
+    return (low.equals(unit.number(usual.high())) ? "" : low + " to ") + unit.format(usual.high());
   }
 
   /** The figure and its range. */

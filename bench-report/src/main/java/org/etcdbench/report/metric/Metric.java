@@ -110,13 +110,21 @@ public record Metric(
 
     /** Formats a value for people, precisely enough to show a change of 1%. */
     public String format(double value) {
+      return switch (this) {
+        case OPS_PER_SEC, PERCENT, COUNT -> number(value) + scaledSymbol;
+        case NS, CPU_NS, BYTES, BYTES_PER_WRITE -> number(value) + " " + scaledSymbol;
+      };
+    }
+
+    /** Like {@link #format}, without the symbol. */
+    public String number(double value) {
       double scaled = scaled(value);
       return switch (this) {
-        case OPS_PER_SEC -> Units.fixed(scaled, Units.decimalsForRate(scaled)) + scaledSymbol;
-        case NS -> Units.fixed(scaled, Units.decimalsForMs(scaled)) + " " + scaledSymbol;
-        case CPU_NS, BYTES -> threeDigits(scaled) + " " + scaledSymbol;
-        case BYTES_PER_WRITE -> Units.number(Math.round(scaled)) + " " + scaledSymbol;
-        case PERCENT -> Units.fixed(scaled, 1) + scaledSymbol;
+        case OPS_PER_SEC -> Units.fixed(scaled, Units.decimalsForRate(scaled));
+        case NS -> Units.fixed(scaled, Units.decimalsForMs(scaled));
+        case CPU_NS, BYTES -> threeDigits(scaled);
+        case BYTES_PER_WRITE -> Units.number(Math.round(scaled));
+        case PERCENT -> Units.fixed(scaled, 1);
         case COUNT -> Units.fixed(scaled, 0);
       };
     }

@@ -48,6 +48,12 @@ public record SizeChanges(
     return changes.stream().filter(row -> !row.pairs().isEmpty()).toList();
   }
 
+  /** Whether this side is the only imported one, which needs no further name. */
+  public boolean isOnlyImport(Side side) {
+    return side.result().imported()
+        && sides().stream().filter(one -> one.result().imported()).count() == 1;
+  }
+
   public List<Side> sides() {
     return Stream.concat(Stream.of(subject), references.stream()).toList();
   }

@@ -159,8 +159,8 @@ public final class SizeChangesAnswer {
         : Units.percent(100 * Math.abs(ratio - 1), 0);
   }
 
-  private static String longName(Side side) {
-    return side.name().equals("imported") ? "the imported results" : side.result().id();
+  private String longName(Side side) {
+    return changes.isOnlyImport(side) ? "the imported results" : side.result().id();
   }
 
   private List<ChangePair> telling() {

@@ -88,7 +88,7 @@ final class Summarizer {
         effects.limitedByOwnQuota()
             ? ""
             : new BottleneckText(comparison, results.size() > 1).of(wholes),
-        caveats(warnings),
+        Caveats.of(results, comparison, SeparateMachines.withheld(keyFigures, figures)),
         notes(),
         answer.headline(),
         answer.explanation(),
@@ -133,12 +133,6 @@ final class Summarizer {
             .filter(
                 test -> !test.times().isEmpty() && test.of(comparison.values().get(0)).isEmpty())
             .toList());
-  }
-
-  private List<String> caveats(List<String> warnings) {
-    List<String> conditions =
-        Caveats.of(results, comparison, SeparateMachines.withheld(keyFigures, figures));
-    return Stream.concat(conditions.stream(), warnings.stream()).toList();
   }
 
   /**

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.scenario.ScenarioKey;
@@ -32,7 +33,7 @@ import org.etcdbench.report.metric.Metric;
  * @param faultTolerance a sentence on how many members may fail; empty if unknown
  * @param bottleneck such as {@code CPU}, {@code CPU (10 of 14)} or {@code none found}; empty if not
  *     analyzed
- * @param caveats sentences on the limitations of the figures: their conditions, then the warnings
+ * @param conditions the caveats that describe how the figures were measured, and call for no action
  * @param notes the number of notes in the full report
  * @param headline the answer of a comparison, line by line; empty for other results
  * @param explanation which members slow writes down, or would after a failure, and the verdicts of
@@ -51,7 +52,7 @@ public record Summary(
     List<Objective> objectives,
     String faultTolerance,
     String bottleneck,
-    List<String> caveats,
+    List<String> conditions,
     int notes,
     Headline headline,
     List<String> explanation,
@@ -68,7 +69,7 @@ public record Summary(
     objectives = List.copyOf(objectives);
     Objects.requireNonNull(faultTolerance, "faultTolerance is null");
     Objects.requireNonNull(bottleneck, "bottleneck is null");
-    caveats = List.copyOf(caveats);
+    conditions = List.copyOf(conditions);
     explanation = List.copyOf(explanation);
     warnings = List.copyOf(warnings);
     Objects.requireNonNull(headline, "headline is null");
@@ -125,16 +126,16 @@ public record Summary(
         objectives,
         faultTolerance,
         bottleneck,
-        caveats,
+        conditions,
         notes,
         headline,
         explanation,
         warnings);
   }
 
-  /** The caveats that describe how the figures were measured, and call for no action. */
-  public List<String> conditions() {
-    return caveats.stream().filter(caveat -> !warnings.contains(caveat)).toList();
+  /** Sentences on the limitations of the figures: their conditions, then the warnings. */
+  public List<String> caveats() {
+    return Stream.concat(conditions.stream(), warnings.stream()).toList();
   }
 
   /** Whether any test has figures for more than one value. */

@@ -44,8 +44,8 @@ public final class AnswerView {
                 .map(EstimateTable::title)
                 .orElse(headline.isEmpty() ? summary.answer() : headline.heading())
             : headline.conclusion();
-    estimates.ifPresent(
-        table -> evidence.add(table.table(table.title().equals(opening) ? "" : table.title())));
+    boolean opensWithTitle = headline.conclusion().isEmpty() && alone.isPresent();
+    estimates.ifPresent(table -> evidence.add(table.table(opensWithTitle ? "" : table.title())));
 
     return new Block.Answer(
         tone(summary.standing().badge()),

@@ -117,7 +117,7 @@ public final class SizeChangesView {
     return Stream.concat(
             Stream.of("The machines differ, so only changes are compared."),
             changes.sides().stream()
-                .filter(side -> !side.name().equals("imported"))
+                .filter(side -> !changes.isOnlyImport(side))
                 .map(side -> "\"" + side.name() + "\" is " + side.result().id() + "."))
         .collect(Collectors.joining(" "));
   }

@@ -22,11 +22,10 @@ class DisturbAnswerTest {
 
   private static DisturbAnswer answer(DisturbResult disturbance, Finding... findings) {
     return DisturbAnswer.of(
-            new ResultSamples()
-                .row(ResultSamples.put(3), 1, 1.6, findings)
-                .build()
-                .withDisturbance(disturbance))
-        .orElseThrow();
+        new ResultSamples()
+            .row(ResultSamples.put(3), 1, 1.6, findings)
+            .build()
+            .withDisturbance(disturbance));
   }
 
   @Test

@@ -45,12 +45,14 @@ class DisturbRowsTest {
   @Test
   void anEventWithoutRequestsHasNoFigures() {
     assertThat(row(paused(0, 0))).endsWith("not measured", "", "", "");
-    assertThat(DisturbCells.cells(paused(0, 0))).contains("not measured").doesNotContain("0.00 ms");
+    assertThat(DisturbCells.cells(paused(0, 0), false))
+        .contains("not measured")
+        .doesNotContain("0.00 ms");
   }
 
   @Test
   void aPauseMakesTheUnavailabilityALowerBound() {
     assertThat(row(paused(25, 500))).contains(">= 500 ms", "unknown");
-    assertThat(DisturbCells.cells(paused(25, 500))).contains(">= 500 ms", "unknown");
+    assertThat(DisturbCells.cells(paused(25, 500), false)).contains(">= 500 ms", "unknown");
   }
 }

@@ -84,7 +84,7 @@ class StorageAnswerTest {
 
   @Test
   void keepsTheEventsOfEachSizeApart() {
-    assertThat(DisturbAnswer.of(StorageSamples.result(GROWING)).orElseThrow().events())
+    assertThat(DisturbAnswer.of(StorageSamples.result(GROWING)).events())
         .extracting(event -> event.first().event())
         .containsExactly("2GiB: compact@10s", "256MiB: compact@10s", "1GiB: compact@10s");
   }

@@ -65,8 +65,7 @@ class DisturbTextTest {
 
   private static String text(BenchResult result) throws IOException {
     StringBuilder out = new StringBuilder();
-    TerminalWriter.USUAL.writeSummary(
-        DisturbView.of(DisturbAnswer.of(result).orElseThrow(), false), out);
+    TerminalWriter.USUAL.writeSummary(DisturbView.of(DisturbAnswer.of(result), false), out);
     return out.toString();
   }
 
@@ -74,8 +73,7 @@ class DisturbTextTest {
   void theFullReportHasEveryFigureOfEachEvent() throws IOException {
     StringBuilder full = new StringBuilder();
     new TerminalWriter(160, false)
-        .writeFull(
-            DisturbView.of(DisturbAnswer.of(result(CLEAN, killed())).orElseThrow(), true), full);
+        .writeFull(DisturbView.of(DisturbAnswer.of(result(CLEAN, killed())), true), full);
 
     assertThat(full.toString())
         .contains("0:21.3  m3")
@@ -85,7 +83,7 @@ class DisturbTextTest {
 
   @Test
   void aSingleRunIsPreliminaryUnlessItWasAnObservation() {
-    DisturbAnswer answer = DisturbAnswer.of(result(CLEAN, killed())).orElseThrow();
+    DisturbAnswer answer = DisturbAnswer.of(result(CLEAN, killed()));
 
     assertThat(List.of(true, false))
         .map(repeatable -> (Block.Fitted) DisturbView.of(answer, repeatable).summary().get(0))
@@ -119,7 +117,7 @@ class DisturbTextTest {
             null);
     BenchResult result = result(lost, killed());
 
-    assertThat(DisturbAnswer.of(result).orElseThrow().standing()).isEqualTo(Standing.LOST);
+    assertThat(DisturbAnswer.of(result).standing()).isEqualTo(Standing.LOST);
     assertThat(text(result).replaceAll("\\s+", " "))
         .contains(
             "LOST Acknowledged writes are missing: 25 on m2 (1,500 checked on 2 members). Examples: write 40 is"
