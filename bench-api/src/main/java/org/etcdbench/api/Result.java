@@ -404,18 +404,7 @@ public final class Result {
         () -> {
           try (ResultStore store =
               ResultStore.create(folder, details.startedAt(), details.profile().name())) {
-            BenchResult named =
-                new BenchResult(
-                    details.schemaVersion(),
-                    store.id(),
-                    details.status(),
-                    details.startedAt(),
-                    details.endedAt(),
-                    details.profile(),
-                    details.environment(),
-                    details.scenarios(),
-                    details.capacities(),
-                    details.disturbance());
+            BenchResult named = details.withId(store.id());
             List<String> errors = ResultFiles.write(named, store, new LogListener()::warning);
             LatestLink.pointTo(store.directory());
             if (!errors.isEmpty()) {

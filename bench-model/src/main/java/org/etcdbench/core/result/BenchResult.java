@@ -173,17 +173,16 @@ public record BenchResult(
   }
 
   private BenchResult in(Environment other) {
-    return new BenchResult(
-        schemaVersion,
-        id,
-        status,
-        startedAt,
-        endedAt,
-        profile,
-        other,
-        scenarios,
-        capacities,
-        disturbance);
+    return copy(id, profile, other, scenarios, capacities, disturbance);
+  }
+
+  /** Returns a copy for another directory. */
+  public BenchResult withId(String other) {
+    return copy(other, profile, environment, scenarios, capacities, disturbance);
+  }
+
+  public BenchResult withScenarios(List<ScenarioResult> rows) {
+    return copy(id, profile, environment, rows, capacities, disturbance);
   }
 
   /** Returns this result's name among interleaved results, such as {@code 3.5.16}, if any. */
@@ -200,22 +199,11 @@ public record BenchResult(
 
   /** Keeps only the first runs of each test. Everything else, including verdicts, is unchanged. */
   public BenchResult withFirstRuns(int repetitions) {
-    List<ScenarioResult> rows =
+    return withScenarios(
         scenarios.stream()
             .map(row -> row.withFirstRuns(repetitions))
             .filter(row -> !row.runs().isEmpty() || row.imported() != null)
-            .toList();
-    return new BenchResult(
-        schemaVersion,
-        id,
-        status,
-        startedAt,
-        endedAt,
-        profile,
-        environment,
-        rows,
-        capacities,
-        disturbance);
+            .toList());
   }
 
   /** Returns the first ID in the chain of resumed results. Equal origins imply shared runs. */
@@ -224,11 +212,11 @@ public record BenchResult(
   }
 
   public BenchResult withSearches(List<CapacityResult> found) {
-    return with(profile, found, disturbance);
+    return copy(id, profile, environment, scenarios, found, disturbance);
   }
 
   public BenchResult withDisturbance(DisturbResult disturbed) {
-    return with(profile, capacities, disturbed);
+    return copy(id, profile, environment, scenarios, capacities, disturbed);
   }
 
   private BenchResult with(
@@ -236,7 +224,7 @@ public record BenchResult(
       List<Slo> objectives,
       @Nullable Invocation invocation,
       @Nullable PairSide pair) {
-    return with(
+    ProfileSource asked =
         new ProfileSource(
             profile.name(),
             profile.text(),
@@ -248,26 +236,19 @@ public record BenchResult(
             invocation,
             profile.resumedStops(),
             pair,
-            profile.droppedRuns()),
-        capacities,
-        disturbance);
+            profile.droppedRuns());
+    return copy(id, asked, environment, scenarios, capacities, disturbance);
   }
 
-  private BenchResult with(
+  private BenchResult copy(
+      String name,
       ProfileSource asked,
+      Environment where,
+      List<ScenarioResult> rows,
       @Nullable List<CapacityResult> found,
       @Nullable DisturbResult disturbed) {
     return new BenchResult(
-        schemaVersion,
-        id,
-        status,
-        startedAt,
-        endedAt,
-        asked,
-        environment,
-        scenarios,
-        found,
-        disturbed);
+        schemaVersion, name, status, startedAt, endedAt, asked, where, rows, found, disturbed);
   }
 
   /** Returns the events applied under load and their impact, if any. */

@@ -99,19 +99,10 @@ public final class CompletedRuns {
       return result;
     }
     RunResult stopped = stoppedRun(result).orElseThrow();
-    return new BenchResult(
-        result.schemaVersion(),
-        result.id(),
-        result.status(),
-        result.startedAt(),
-        result.endedAt(),
-        result.profile(),
-        result.environment(),
+    return result.withScenarios(
         result.scenarios().stream()
             .map(row -> has(row, stopped) ? without(stopped, row, shortened.get()) : row)
-            .toList(),
-        result.capacities(),
-        result.disturbance());
+            .toList());
   }
 
   /** The comparison of these results, with each {@link #shortenedTest}. */

@@ -1,14 +1,10 @@
 package org.etcdbench.report.jmh;
 
 import com.fasterxml.jackson.core.PrettyPrinter;
-import com.fasterxml.jackson.core.StreamWriteFeature;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SequenceWriter;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -18,6 +14,7 @@ import java.util.List;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.ChartedTests;
 import org.etcdbench.report.stats.Sample;
+import org.etcdbench.report.write.JsonText;
 
 /**
  * Writes JSON exactly as JMH 1.37's {@code JSONResultFormat} does, including field order, layout
@@ -36,13 +33,9 @@ public final class JmhJson {
 
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-  private static final ObjectWriter WRITER =
-      JsonMapper.builder()
-          // JDKs before 19 print some doubles with extra digits; this writer never does
-          .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
-          .disable(StreamWriteFeature.AUTO_CLOSE_TARGET, StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
-          .build()
-          .writer(prettyPrinter());
+  static final PrettyPrinter PRINTER = JsonText.printer("    ", Separators.Spacing.BOTH, "");
+
+  private static final ObjectWriter WRITER = JsonText.writer(PRINTER);
 
   private JmhJson() {}
 
@@ -59,19 +52,6 @@ public final class JmhJson {
       }
     }
     out.append('\n');
-  }
-
-  /** Indents by four spaces and prints one value per line. */
-  static PrettyPrinter prettyPrinter() {
-    DefaultIndenter indenter = new DefaultIndenter("    ", "\n");
-    Separators separators =
-        Separators.createDefaultInstance()
-            .withObjectFieldValueSpacing(Separators.Spacing.BOTH)
-            .withArrayEmptySeparator("")
-            .withObjectEmptySeparator("");
-    return new DefaultPrettyPrinter(separators)
-        .withArrayIndenter(indenter)
-        .withObjectIndenter(indenter);
   }
 
   private static ObjectNode object(JmhBenchmark benchmark) {

@@ -1,5 +1,6 @@
 package org.etcdbench.report.write;
 
+import com.fasterxml.jackson.core.PrettyPrinter;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
@@ -16,13 +17,7 @@ import java.util.Map;
 
 /** Pretty-prints JSON, with two-space indentation and one value per line. */
 public final class JsonText {
-  private static final ObjectWriter WRITER =
-      JsonMapper.builder()
-          // JDKs before 19 print some doubles with extra digits; this writer never does
-          .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
-          .disable(StreamWriteFeature.AUTO_CLOSE_TARGET, StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
-          .build()
-          .writer(printer());
+  private static final ObjectWriter WRITER = writer(printer("  ", Separators.Spacing.AFTER, ""));
 
   private JsonText() {}
 
@@ -47,16 +42,27 @@ public final class JsonText {
     return TextNode.valueOf(text).toString();
   }
 
-  private static DefaultPrettyPrinter printer() {
-    DefaultIndenter indenter = new DefaultIndenter("  ", "\n");
+  /** A writer that neither closes nor flushes its target. */
+  public static ObjectWriter writer(PrettyPrinter printer) {
+    return JsonMapper.builder()
+        // JDKs before 19 print some doubles with extra digits; this writer never does
+        .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
+        .disable(StreamWriteFeature.AUTO_CLOSE_TARGET, StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
+        .build()
+        .writer(printer);
+  }
+
+  /** Prints one value per line. */
+  public static PrettyPrinter printer(
+      String indent, Separators.Spacing aroundColon, String inEmptyObject) {
+    DefaultIndenter indenter = new DefaultIndenter(indent, "\n");
     Separators separators =
         Separators.createDefaultInstance()
-            .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
+            .withObjectFieldValueSpacing(aroundColon)
             .withArrayEmptySeparator("")
-            .withObjectEmptySeparator("");
-    DefaultPrettyPrinter printer = new DefaultPrettyPrinter(separators);
-    printer.indentArraysWith(indenter);
-    printer.indentObjectsWith(indenter);
-    return printer;
+            .withObjectEmptySeparator(inEmptyObject);
+    return new DefaultPrettyPrinter(separators)
+        .withArrayIndenter(indenter)
+        .withObjectIndenter(indenter);
   }
 }

@@ -1,7 +1,6 @@
 package org.etcdbench.report.write;
 
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import com.fasterxml.jackson.core.PrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
@@ -19,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the row type
  */
 public final class Listing<R> {
+  private static final PrettyPrinter PRINTER =
+      JsonText.printer("  ", Separators.Spacing.AFTER, " ");
+
   private final String rowsName;
   private final List<Field<R>> fields;
   private final List<R> rows;
@@ -73,25 +75,12 @@ public final class Listing<R> {
     return new Listing<>(rowsName, fields, rows, line, all, remark);
   }
 
-  private static DefaultPrettyPrinter printer() {
-    DefaultIndenter indenter = new DefaultIndenter("  ", "\n");
-    Separators separators =
-        Separators.createDefaultInstance()
-            .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
-            .withArrayEmptySeparator("");
-    DefaultPrettyPrinter printer = new DefaultPrettyPrinter(separators);
-    printer.indentArraysWith(indenter);
-    printer.indentObjectsWith(indenter);
-    return printer;
-  }
-
   public void write(OperatorFormat format, Appendable out) throws IOException {
     switch (format) {
       case TABLE -> writeTable(out);
       case SIMPLE -> writeLines(out);
       case JSON ->
-          out.append(new JsonMapper().writer(printer()).writeValueAsString(document()))
-              .append('\n');
+          out.append(new JsonMapper().writer(PRINTER).writeValueAsString(document())).append('\n');
     }
   }
 

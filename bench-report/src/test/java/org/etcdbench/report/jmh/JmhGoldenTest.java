@@ -57,7 +57,7 @@ class JmhGoldenTest {
   void laysJsonOutAsJmhDoes() throws IOException {
     ArrayNode objects = MAPPER.createArrayNode();
     throughput().forEach(objects::add);
-    String ours = MAPPER.writer(JmhJson.prettyPrinter()).writeValueAsString(objects);
+    String ours = MAPPER.writer(JmhJson.PRINTER).writeValueAsString(objects);
 
     String withoutEnd = ours.substring(0, ours.length() - "\n]".length());
     assertThat(JSON).startsWith(withoutEnd);
