@@ -21,6 +21,7 @@ import org.etcdbench.report.scaleout.PredictionCheck;
 import org.etcdbench.report.scaleout.SavedForecast;
 import org.etcdbench.report.scaleout.SavedPredictions;
 import org.etcdbench.report.util.Printable;
+import org.etcdbench.report.view.detail.PageSeries;
 
 /**
  * Keeps the predictions for an existing cluster beside its result, to be checked after the change.
@@ -75,7 +76,7 @@ public final class PredictionStore {
         || !ResultStore.load(directory).id().equals(result.id())) {
       return;
     }
-    StoredSeries series = StoredSeries.open(directory);
+    PageSeries series = PageSeries.open(directory);
     for (String name : List.of("md", "html")) {
       ReportFormat format = leading(ReportFormats.byName(name), Optional.of(forecast));
       Path file = directory.resolve(format.fileName());
@@ -85,7 +86,7 @@ public final class PredictionStore {
         warnings.accept("the prediction was not added to a report: " + refusal.get());
       } else if (beside.contains(format.fileName())) {
         StringBuilder text = new StringBuilder();
-        series.write(format, result, beside, text);
+        format.write(result, series, beside, text);
         AtomicFile.replace(file, Printable.of(text).getBytes(StandardCharsets.UTF_8));
       }
     }

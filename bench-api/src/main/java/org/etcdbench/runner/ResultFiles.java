@@ -14,6 +14,7 @@ import org.etcdbench.report.export.UsualTest;
 import org.etcdbench.report.format.ReportFormat;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.util.Printable;
+import org.etcdbench.report.view.detail.PageSeries;
 
 /** Writes and reads the files of a result directory. */
 public final class ResultFiles {
@@ -79,7 +80,7 @@ public final class ResultFiles {
   }
 
   private static void writeReports(BenchResult result, ResultStore store) throws IOException {
-    StoredSeries series = StoredSeries.open(store.directory());
+    PageSeries series = PageSeries.open(store.directory());
     List<ReportFormat> formats = new ArrayList<>();
     NAMES.forEach(name -> formats.add(ReportFormats.byName(name)));
     if (UsualTest.produced(result)) {
@@ -89,7 +90,7 @@ public final class ResultFiles {
     formats.forEach(format -> beside.add(format.fileName()));
     for (ReportFormat format : formats) {
       StringBuilder text = new StringBuilder();
-      series.write(format, result, beside, text);
+      format.write(result, series, beside, text);
       store.writeFile(format.fileName(), Printable.of(text));
     }
   }

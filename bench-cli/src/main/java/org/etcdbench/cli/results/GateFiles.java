@@ -80,7 +80,7 @@ final class GateFiles {
             BENCHMARK_ACTION,
             benchmarkAction.resolve(format.fileName()),
             OutputKind.BENCHMARK_ACTION,
-            out -> format.write(result, List.of(), out));
+            out -> format.write(result, out));
       }
     }
   }

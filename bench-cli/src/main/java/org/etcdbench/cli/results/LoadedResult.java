@@ -8,9 +8,9 @@ import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.format.ReportFormat;
 import org.etcdbench.report.scaleout.SavedForecast;
+import org.etcdbench.report.view.detail.PageSeries;
 import org.etcdbench.runner.PredictionStore;
 import org.etcdbench.runner.ResultFiles;
-import org.etcdbench.runner.StoredSeries;
 
 /**
  * A result loaded from disk.
@@ -18,13 +18,13 @@ import org.etcdbench.runner.StoredSeries;
  * @param series the time series; empty if absent or not requested
  * @param forecast leads the reports; empty for none
  */
-record LoadedResult(BenchResult result, StoredSeries series, Optional<SavedForecast> forecast) {
+record LoadedResult(BenchResult result, PageSeries series, Optional<SavedForecast> forecast) {
 
   static LoadedResult load(Path path, boolean withSeries) {
     BenchResult result = ResultFiles.load(path);
     try {
       return new LoadedResult(
-          result, withSeries ? StoredSeries.open(path) : StoredSeries.NONE, Optional.empty());
+          result, withSeries ? PageSeries.open(path) : PageSeries.NONE, Optional.empty());
     } catch (IOException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
     }
@@ -32,6 +32,6 @@ record LoadedResult(BenchResult result, StoredSeries series, Optional<SavedForec
 
   /** Writes the result with its forecast and series, as far as the format shows them. */
   void write(ReportFormat format, Set<String> beside, Appendable out) throws IOException {
-    series.write(PredictionStore.leading(format, forecast), result, beside, out);
+    PredictionStore.leading(format, forecast).write(result, series, beside, out);
   }
 }

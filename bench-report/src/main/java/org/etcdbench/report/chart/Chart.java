@@ -1,6 +1,5 @@
 package org.etcdbench.report.chart;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
@@ -58,10 +57,5 @@ public sealed interface Chart
   /** Like {@link #svg(String, List)}, in a layout for phones; empty if the usual one fits them. */
   default Optional<String> narrowSvg(String id, List<Chart> neighbors) {
     return narrowSvg(id);
-  }
-
-  /** Writes {@link #svg(String)}. */
-  default void write(Appendable out, String id) throws IOException {
-    out.append(svg(id));
   }
 }

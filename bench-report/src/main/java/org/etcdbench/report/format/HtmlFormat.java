@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.report.doc.Document;
 import org.etcdbench.report.doc.PageLimits;
 import org.etcdbench.report.doc.Section;
@@ -18,8 +17,7 @@ import org.etcdbench.report.view.detail.RunView;
 import org.etcdbench.report.write.HtmlWriter;
 
 /** The full report with charts, as a self-contained HTML page. */
-record HtmlFormat(String title, Optional<SavedForecast> forecast)
-    implements ReportFormat, PageSeries.Format {
+record HtmlFormat(String title, Optional<SavedForecast> forecast) implements ReportFormat {
   @Override
   public ReportFormat titled(String other) {
     return new HtmlFormat(other, forecast);
@@ -47,20 +45,7 @@ record HtmlFormat(String title, Optional<SavedForecast> forecast)
 
   @Override
   public void write(BenchResult result, Appendable out) throws IOException {
-    write(result, List.of(), out);
-  }
-
-  @Override
-  public void write(BenchResult result, List<SeriesEntry> series, Appendable out)
-      throws IOException {
-    write(result, series, Set.of(), out);
-  }
-
-  @Override
-  public void write(
-      BenchResult result, List<SeriesEntry> series, Set<String> beside, Appendable out)
-      throws IOException {
-    write(result, PageSeries.of(series), beside, out);
+    write(result, PageSeries.NONE, Set.of(), out);
   }
 
   @Override

@@ -1,11 +1,10 @@
 package org.etcdbench.report.format;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Set;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.report.scaleout.SavedForecast;
+import org.etcdbench.report.view.detail.PageSeries;
 
 /** An output format for results. Implementations are stateless and thread-safe. */
 public interface ReportFormat {
@@ -38,23 +37,13 @@ public interface ReportFormat {
   }
 
   /**
-   * Writes a result with its time series, if this format shows them.
-   *
-   * @param series chronological within each run; may be empty
-   */
-  default void write(BenchResult result, List<SeriesEntry> series, Appendable out)
-      throws IOException {
-    write(result, out);
-  }
-
-  /**
-   * Writes a result that may refer to other files in its directory.
+   * Writes a result with its time series, and with links to the other files in its directory, if
+   * this format shows them.
    *
    * @param beside the names of the existing and planned files; empty if unknown
    */
-  default void write(
-      BenchResult result, List<SeriesEntry> series, Set<String> beside, Appendable out)
+  default void write(BenchResult result, PageSeries series, Set<String> beside, Appendable out)
       throws IOException {
-    write(result, series, out);
+    write(result, out);
   }
 }

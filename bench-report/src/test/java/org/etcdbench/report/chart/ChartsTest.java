@@ -60,16 +60,15 @@ class ChartsTest {
   @MethodSource("goldenFiles")
   void drawsTheSameInEveryLocale(String name, String locale) throws IOException {
     Locale.setDefault(Locale.forLanguageTag(locale));
-    StringBuilder out = new StringBuilder();
 
-    ChartSamples.all().get(name).write(out, name);
+    String out = ChartSamples.all().get(name).svg(name);
 
     if (System.getProperty("golden.write") != null) {
       Files.writeString(
           Path.of("src/test/resources/org/etcdbench/report/chart", name + ".svg"), out);
       return;
     }
-    assertThat(out.toString()).isEqualTo(golden(name + ".svg"));
+    assertThat(out).isEqualTo(golden(name + ".svg"));
   }
 
   private static String golden(String name) throws IOException {

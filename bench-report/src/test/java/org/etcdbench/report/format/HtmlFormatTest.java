@@ -28,6 +28,7 @@ import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioBuilder;
+import org.etcdbench.report.view.detail.PageSeries;
 import org.etcdbench.testing.RecordBuilder;
 import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.AfterEach;
@@ -281,7 +282,8 @@ public class HtmlFormatTest {
   void linksFilesThatLieBesideItAndNoOthers() throws Exception {
     StringBuilder text = new StringBuilder();
     ReportFormats.byName("html")
-        .write(ResultSamples.twoSizes(), List.of(), Set.of("report.html", "results.csv"), text);
+        .write(
+            ResultSamples.twoSizes(), PageSeries.NONE, Set.of("report.html", "results.csv"), text);
 
     assertThat(links(parse(text.toString()))).containsExactly("results.csv", "report.html");
   }
@@ -352,7 +354,7 @@ public class HtmlFormatTest {
 
   static String html(BenchResult result, List<SeriesEntry> series) throws IOException {
     StringBuilder text = new StringBuilder();
-    ReportFormats.byName("html").write(result, series, text);
+    ReportFormats.byName("html").write(result, PageSeries.scan(series::forEach), Set.of(), text);
     return text.toString();
   }
 

@@ -1,7 +1,7 @@
 package org.etcdbench.report.view.detail;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.core.result.SeriesPoint;
+import org.etcdbench.core.result.store.ResultStore;
 
 /**
  * The time series of a page, which is read twice instead of being held. The first reading finds the
@@ -20,6 +20,8 @@ import org.etcdbench.core.result.SeriesPoint;
  * the charts and tables, which therefore take every second into account.
  */
 public final class PageSeries {
+  public static final PageSeries NONE = new PageSeries(action -> {}, Map.of());
+
   private final Source source;
   private final Map<RunId, RunOutline> runs;
 
@@ -33,17 +35,6 @@ public final class PageSeries {
     void read(Consumer<SeriesEntry> action) throws IOException;
   }
 
-  /** A format that shows a series without holding it. */
-  public interface Format {
-    /**
-     * Writes a result with its series.
-     *
-     * @param beside the names of the existing and planned files; empty if unknown
-     */
-    void write(BenchResult result, PageSeries series, Set<String> beside, Appendable out)
-        throws IOException;
-  }
-
   /** Receives a scenario's points. Those of one source in one run come in chronological order. */
   interface Sink {
     void add(Timeline.Part part, SeriesPoint point);
@@ -55,13 +46,13 @@ public final class PageSeries {
     }
   }
 
-  /** A series that is already in memory. */
-  public static PageSeries of(List<SeriesEntry> entries) {
-    try {
-      return scan(entries::forEach);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  /**
+   * Checks and outlines a stored series.
+   *
+   * @param path a result's directory, or its {@code run.json} under any name
+   */
+  public static PageSeries open(Path path) throws IOException {
+    return scan(action -> ResultStore.readSeries(path, action));
   }
 
   /** Reads the source to its end, so that a malformed one fails before any output. */

@@ -81,8 +81,7 @@ class PageSeriesTest {
 
   private static String page(PageSeries.Source source) throws IOException {
     StringBuilder html = new StringBuilder();
-    ((PageSeries.Format) ReportFormats.byName("html"))
-        .write(RESULT, PageSeries.scan(source), Set.of(), html);
+    ReportFormats.byName("html").write(RESULT, PageSeries.scan(source), Set.of(), html);
     return html.toString();
   }
 

@@ -129,7 +129,7 @@ class TimeEventsTest {
   }
 
   private static Found found(ScenarioResult row, List<SeriesEntry> entries) throws IOException {
-    PageSeries series = PageSeries.of(entries);
+    PageSeries series = PageSeries.scan(entries::forEach);
     TimeEvents events = new TimeEvents(row, series.timeline(PUT.id()), 4);
     series.replay(Map.of(PUT.id(), events));
     return events.found(List.of());

@@ -26,7 +26,7 @@ class TimeLinesTest {
   private static final Instant START = Instant.parse("2026-01-31T12:01:00Z");
 
   /** Nothing succeeds from second 150 to second 152. */
-  private static PageSeries runs(int runs, int seconds) {
+  private static PageSeries runs(int runs, int seconds) throws IOException {
     List<SeriesEntry> entries = new ArrayList<>();
     for (int run = 1; run <= runs; run++) {
       for (int sec = 0; sec < seconds; sec++) {
@@ -40,7 +40,7 @@ class TimeLinesTest {
         entries.add(new SeriesEntry(ID, run, point));
       }
     }
-    return PageSeries.of(entries);
+    return PageSeries.scan(entries::forEach);
   }
 
   private static TimeLines lines(PageSeries series) throws IOException {
@@ -101,7 +101,7 @@ class TimeLinesTest {
         entries.add(new SeriesEntry(ID, 1, point));
       }
     }
-    TimeLines lines = lines(PageSeries.of(entries));
+    TimeLines lines = lines(PageSeries.scan(entries::forEach));
 
     assertThat(lines.of(track).points())
         .extracting(Point::y)
