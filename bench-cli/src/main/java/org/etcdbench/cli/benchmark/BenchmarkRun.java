@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.ResultPlaces;
 import org.etcdbench.cli.console.Screen;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Verbosity;
@@ -103,9 +104,10 @@ final class BenchmarkRun {
     Conclusion conclusion = new Conclusion(result, keep, screen.program());
     if (output == Output.COMPARISON) {
       Summary summary = ReportContext.of(result).summary();
-      SummaryOutput printer = new SummaryOutput(screen, out);
-      printer.print(result, outcome.directory(), false);
-      outcome.directory().ifPresent(saved -> printer.printPlaces(saved, summary.notes()));
+      new SummaryOutput(screen, out).print(result, outcome.directory(), false);
+      outcome
+          .directory()
+          .ifPresent(saved -> new ResultPlaces(screen, out).print(saved, summary.notes()));
       out.flush();
       conclusion.facts().forEach(text -> err.println("# " + text));
       conclusion.warnings(summary).forEach(text -> err.println("# " + text));

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.ResultPlaces;
 import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
@@ -220,10 +221,10 @@ public final class CapacityCommand implements Callable<Integer> {
     if (json.asked()) {
       CommandOutput.print(spec, sink -> presenter.writeJson(directory, sink));
     } else {
-      SummaryOutput output = new SummaryOutput(surroundings.screen(), to);
-      output.print(presenter.result(), directory, detail.full());
+      new SummaryOutput(surroundings.screen(), to)
+          .print(presenter.result(), directory, detail.full());
       if (!detail.full()) {
-        directory.ifPresent(saved -> output.printPlaces(saved, 0));
+        directory.ifPresent(saved -> new ResultPlaces(surroundings.screen(), to).print(saved, 0));
       }
     }
     to.flush();

@@ -14,6 +14,7 @@ import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.Invocations;
+import org.etcdbench.cli.console.ResultPlaces;
 import org.etcdbench.cli.console.Steps;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
@@ -283,7 +284,7 @@ public final class ImportCommand implements Callable<Integer> {
     progress.pause();
     errors.forEach(err::println);
     if (!detail.full() && !json.asked()) {
-      output.printPlaces(directory, summary.notes());
+      new ResultPlaces(surroundings.screen(), out).print(directory, summary.notes());
       printNextSteps(result, directory, output);
     }
     printReading(imported);

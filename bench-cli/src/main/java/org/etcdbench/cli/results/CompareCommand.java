@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.DocumentPrinter;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.ResultPlaces;
 import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
@@ -201,7 +202,7 @@ public final class CompareCommand implements Callable<Integer> {
     } else {
       summarize(named, results, checks);
     }
-    output()
+    new ResultPlaces(surroundings.screen(), spec.commandLine().getOut())
         .printProfileChanges(
             paths.stream().map(path -> ResultLocation.of(path).directory()).toList());
     return ExitCode.OK;
@@ -280,7 +281,6 @@ public final class CompareCommand implements Callable<Integer> {
       Comparison comparison, List<BenchResult> results, List<PredictionCheck> checks) {
     boolean several = results.size() > 1;
     PrintWriter out = spec.commandLine().getOut();
-
     Comparison shown = several ? comparison.shared() : comparison;
     Optional<SizeChanges> changes = SizeChanges.ofMeasured(comparison, results);
     Document answer =

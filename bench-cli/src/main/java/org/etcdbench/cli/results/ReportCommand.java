@@ -12,6 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.ResultPlaces;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
@@ -176,7 +177,6 @@ public final class ReportCommand implements Callable<Integer> {
       CommandOutput.progress(spec, "For the verdict and the warnings, add -o summary");
       return ExitCode.OK;
     }
-
     PrintWriter to = spec.commandLine().getOut();
     SummaryOutput output = new SummaryOutput(surroundings.screen(), to);
     for (int i = 0; i < loaded.size(); i++) {
@@ -191,7 +191,8 @@ public final class ReportCommand implements Callable<Integer> {
         to.println();
       }
       output.print(loaded.get(i), Optional.of(path), false);
-      output.printPlaces(directory, Presenter.of(loaded.get(i)).notes());
+      new ResultPlaces(surroundings.screen(), to)
+          .print(directory, Presenter.of(loaded.get(i)).notes());
     }
     return code(slos, loaded.stream());
   }

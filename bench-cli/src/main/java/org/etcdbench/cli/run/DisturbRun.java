@@ -123,7 +123,6 @@ public record DisturbRun(RunSession session, boolean json, boolean full) {
     if (json) {
       CommandOutput.print(
           session.command(), sink -> presenter.writeJson(outcome.directory(), sink));
-
     } else if (outcome.measured()) {
       new SummaryOutput(session.surroundings().screen(), to)
           .print(result, outcome.directory(), full);

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.DocumentPrinter;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.ResultPlaces;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.options.SloOption;
@@ -199,7 +200,7 @@ final class InterleavedRun {
       printPlaces(outcomes, !decisions.isEmpty() && sideBySide(results.get(0)));
     }
     if (!json) {
-      new SummaryOutput(surroundings.screen(), out)
+      new ResultPlaces(surroundings.screen(), out)
           .printProfileChanges(outcomes.stream().flatMap(one -> one.directory().stream()).toList());
     }
     return code == ExitCode.OK ? code(tuning, results, decisions) : code;

@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.ResultPlaces;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
@@ -391,7 +392,7 @@ public final class RunCommand implements Callable<Integer> {
     } else if (directory.isPresent()) {
       output.print(outcome.result(), directory, false);
       precision.print(out);
-      output.printPlaces(directory.get(), presenter.notes());
+      new ResultPlaces(surroundings.screen(), out).print(directory.get(), presenter.notes());
     } else {
       // the error for an unsaved result says how to continue
       output.print(presenter.answer(command -> ""));

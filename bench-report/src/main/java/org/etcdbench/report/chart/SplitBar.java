@@ -43,18 +43,18 @@ public record SplitBar(String title, Unit unit, List<Row> rows, @Nullable Divide
    *
    * @param name selects the color; colors match across charts that list the same names in the same
    *     order
+   * @param shortName the name without an explanation, for the text beside a bar
    * @param value finite, at least 0
    */
-  public record Part(String name, double value) {
+  public record Part(String name, String shortName, double value) {
     public Part {
       if (!(value >= 0 && Double.isFinite(value))) {
         throw new IllegalArgumentException("value must be finite, at least 0, got: " + value);
       }
     }
 
-    /** The name without the explanation that may follow a colon. */
-    private String shortName() {
-      return name.replaceFirst(":.*", "");
+    public Part(String name, double value) {
+      this(name, name, value);
     }
   }
 

@@ -44,6 +44,11 @@ public final class TimeParts {
     return new TimeParts(meanMs, parts);
   }
 
+  /** The name of a part without its explanation. */
+  public static String shortName(String part) {
+    return part.equals(WAITING) ? "waiting" : part;
+  }
+
   /** The milliseconds of each part, in order; empty if the metrics allow no split. */
   public Map<String, Double> milliseconds() {
     return Collections.unmodifiableMap(parts);

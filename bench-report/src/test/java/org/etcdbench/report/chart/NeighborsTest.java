@@ -55,7 +55,8 @@ class NeighborsTest {
   @Test
   void aBarTooShortForItsFiguresListsThem() {
     List<SplitBar.Part> parts =
-        List.of(new SplitBar.Part("sync", 1.25), new SplitBar.Part("waiting: queues", 2.5));
+        List.of(
+            new SplitBar.Part("sync", 1.25), new SplitBar.Part("waiting: queues", "waiting", 2.5));
     Chart chart = new SplitBar("t", Unit.MS, List.of(new SplitBar.Row("m1", parts)), null);
 
     assertThat(chart.svg("a", List.of(sync("m2", Unit.MS, 200))))

@@ -59,7 +59,10 @@ public final class BottleneckSection {
         if (!ms.isEmpty()) {
           List<SplitBar.Part> parts =
               names.stream()
-                  .map(name -> new SplitBar.Part(name, ms.getOrDefault(name, 0.0)))
+                  .map(
+                      name ->
+                          new SplitBar.Part(
+                              name, TimeParts.shortName(name), ms.getOrDefault(name, 0.0)))
                   .toList();
           rows.add(new SplitBar.Row(context.value(row), parts));
         }
