@@ -26,8 +26,7 @@ record InFlightLimits(Optional<Integer> general, List<Integer> ofScenarios) {
                 Collectors.partitioningBy(
                     value -> value.origin() == StatedValue.Origin.SCENARIO,
                     Collectors.mapping(
-                        value -> Settings.MAX_IN_FLIGHT.parser().parse(value.name(), value.text()),
-                        Collectors.toList())));
+                        value -> Settings.MAX_IN_FLIGHT.parse(value.text()), Collectors.toList())));
     return new InFlightLimits(
         limits.getOrDefault(false, List.of()).stream().findFirst(),
         limits.getOrDefault(true, List.of()));

@@ -34,6 +34,7 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.scenario.Watcher;
 import org.etcdbench.core.scenario.Watching;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.report.util.ImportedVariant;
 import org.jspecify.annotations.Nullable;
 
@@ -209,7 +210,7 @@ final class ScenarioDraft {
 
   private @Nullable Duration ttl(Operation operation) {
     return operation.hasLeases() || known.containsKey(ScenarioKey.TTL)
-        ? Duration.ofSeconds(whole(ScenarioKey.TTL, Scenario.defaultTtl(operation).toSeconds()))
+        ? Duration.ofSeconds(whole(ScenarioKey.TTL, Settings.TTL.defaultFor(operation).toSeconds()))
         : null;
   }
 

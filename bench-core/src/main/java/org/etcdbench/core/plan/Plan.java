@@ -89,25 +89,9 @@ public record Plan(
     }
     scenarios.forEach(Plan::requireNotTooLong);
     Require.inRange("runs", runs, 1, RunGoal.MAX_RUNS);
-    if (!(maxErrorPct >= 0 && maxErrorPct <= 100)) {
-      throw new IllegalArgumentException("max-error-pct must be 0..100, got: " + maxErrorPct);
-    }
-    if (generatorWarmup.isNegative() || generatorWarmup.compareTo(Durations.LONGEST) > 0) {
-      throw new IllegalArgumentException(
-          "generator-warmup must be >= 0 and <= "
-              + Durations.format(Durations.LONGEST)
-              + ", got: "
-              + Durations.format(generatorWarmup));
-    }
-    if (iterationLimit.isNegative()
-        || iterationLimit.isZero()
-        || iterationLimit.compareTo(Durations.LONGEST) > 0) {
-      throw new IllegalArgumentException(
-          "iteration-limit must be > 0 and <= "
-              + Durations.format(Durations.LONGEST)
-              + ", got: "
-              + Durations.format(iterationLimit));
-    }
+    Require.percentage("max-error-pct", maxErrorPct);
+    Durations.requireNotNegative("generator-warmup", generatorWarmup);
+    Durations.requirePositive("iteration-limit", iterationLimit);
   }
 
   private static void requireNotTooLong(Scenario scenario) {
@@ -129,7 +113,7 @@ public record Plan(
   }
 
   public Plan with(List<Scenario> others) {
-    return copy(others, runs, security, machine, sizeRuns);
+    return copy(others, runs, security, machine, sizeRuns, codeWarmupLimit);
   }
 
   private Plan copy(
@@ -137,7 +121,8 @@ public record Plan(
       int runs,
       EtcdSecurity security,
       MemberMachine machine,
-      @Nullable SizeRuns sizeRuns) {
+      @Nullable SizeRuns sizeRuns,
+      @Nullable Duration codeWarmupLimit) {
     return new Plan(
         source,
         scenarios,
@@ -161,30 +146,12 @@ public record Plan(
 
   /** Returns a copy that warms up custom code for at most this long. */
   public Plan withCodeWarmupLimit(Duration limit) {
-    return new Plan(
-        source,
-        scenarios,
-        runs,
-        etcdVersion,
-        etcdArgs,
-        maxErrorPct,
-        generatorWarmup,
-        iterationLimit,
-        security,
-        observe,
-        stopRules,
-        machine,
-        freshMembers,
-        warmUntilSteady,
-        forked,
-        etcdEnv,
-        sizeRuns,
-        limit);
+    return copy(scenarios, runs, security, machine, sizeRuns, limit);
   }
 
   /** Returns a copy that gives every test this number of runs. */
   public Plan withRuns(int count) {
-    return copy(scenarios, count, security, machine, null);
+    return copy(scenarios, count, security, machine, null, codeWarmupLimit);
   }
 
   /** Returns a copy that gives every test {@link #runs} runs. */
@@ -249,7 +216,8 @@ public record Plan(
             ? null
             : new SizeRuns(
                 Math.min(RunGoal.MAX_RUNS, sizeRuns.headline() + more),
-                Math.min(RunGoal.MAX_RUNS, sizeRuns.others() + more)));
+                Math.min(RunGoal.MAX_RUNS, sizeRuns.others() + more)),
+        codeWarmupLimit);
   }
 
   public CpuDemand cpuDemand() {
@@ -298,6 +266,6 @@ public record Plan(
   public Plan onHosts(EtcdSecurity added) {
     EtcdSecurity both =
         new EtcdSecurity(security.tls() || added.tls(), security.auth() || added.auth());
-    return copy(scenarios, runs, both, MemberMachine.SHARED, sizeRuns);
+    return copy(scenarios, runs, both, MemberMachine.SHARED, sizeRuns, codeWarmupLimit);
   }
 }

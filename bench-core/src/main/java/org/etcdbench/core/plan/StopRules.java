@@ -1,8 +1,8 @@
 package org.etcdbench.core.plan;
 
-import java.time.Duration;
 import java.util.List;
 import org.etcdbench.core.observe.probe.LatencyLimit;
+import org.etcdbench.core.scenario.setting.Settings;
 
 /**
  * When to stop a load to protect an existing cluster's other clients. Ignored for managed members.
@@ -18,8 +18,7 @@ public record StopRules(boolean leaderChange, List<LatencyLimit> latencies) {
    * Stops on a leader change, or when p99 exceeds etcd's threshold for slow requests ({@code
    * --warning-apply-duration}). A healthy member serves a read in a few milliseconds.
    */
-  public static final StopRules DEFAULT =
-      new StopRules(true, List.of(new LatencyLimit(99, Duration.ofMillis(100))));
+  public static final StopRules DEFAULT = parse(List.of(Settings.STOP_IF.defaultValue()));
 
   private static final String OFF = "never";
 

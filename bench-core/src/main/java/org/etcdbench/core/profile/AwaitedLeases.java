@@ -6,6 +6,7 @@ import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.setting.NestedSettings;
 
 /**
  * Chooses iteration lengths for a scenario that waits for leases to expire.
@@ -19,17 +20,15 @@ record AwaitedLeases(Operation operation, Load load, long count, Duration ttl) {
   /** Skips the warm-up when clients only wait for a lock. */
   Iterations warmup(Layer layer) {
     return operation.takesTurns()
-        ? new Iterations(0, Defaults.WARMUP_LENGTH)
-        : layer.warmup().orDefault(Defaults.WARMUPS, Defaults.WARMUP_LENGTH);
+        ? new Iterations(0, new IterationLength.Time(NestedSettings.WARMUP_TIME.defaultValue()))
+        : layer.warmups();
   }
 
   Iterations measurement(Layer layer) {
-    Iterations asked =
-        layer.measurement().orDefault(Defaults.MEASUREMENTS, Defaults.MEASUREMENT_LENGTH);
+    Iterations asked = layer.measurements(operation);
     if (operation.endsLeasesAtOnce()) {
       Duration shortest = ttl.plusSeconds(count / PER_SECOND);
-      return new Iterations(
-          layer.measurement().iterations().only(1), new IterationLength.Time(shortest));
+      return new Iterations(asked.count(), new IterationLength.Time(shortest));
     }
     return load instanceof ClosedLoad closed ? inRounds(asked, closed.clients()) : asked;
   }

@@ -1,6 +1,7 @@
 package org.etcdbench.core.profile;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The values of one profile key, with their source locations.
@@ -26,6 +27,11 @@ record Axis<T>(boolean given, boolean broken, List<Located<T>> values) {
     return new Axis<>(true, false, List.of(new Located<>(value, SourceLocation.DEFAULT)));
   }
 
+  /** A key that is present, and whose problems have been reported. */
+  static <T> Axis<T> invalid() {
+    return new Axis<>(true, true, List.of());
+  }
+
   /** Returns this axis if the key is present, otherwise {@code below}. */
   Axis<T> over(Axis<T> below) {
     return given ? this : below;
@@ -39,6 +45,11 @@ record Axis<T>(boolean given, boolean broken, List<Located<T>> values) {
   /** Returns the key's single value, or the default if it is absent or invalid. */
   T only(T otherwise) {
     return values.isEmpty() ? otherwise : values.get(0).value();
+  }
+
+  /** Returns the first value; empty if the key is absent or invalid. */
+  Optional<T> first() {
+    return plain().stream().findFirst();
   }
 
   List<T> plain() {

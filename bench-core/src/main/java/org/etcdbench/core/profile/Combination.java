@@ -25,6 +25,7 @@ import org.etcdbench.core.scenario.Stm;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.scenario.Watching;
 import org.etcdbench.core.scenario.setting.KeySpace;
+import org.etcdbench.core.scenario.setting.Setting;
 import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.scenario.setting.ValueSize;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  * @param learners how many of the members do not vote
  */
 record Combination(Layer layer, long seed, int learners) {
+  /** Default memory budget for the values of in-flight requests. */
+  private static final int IN_FLIGHT_VALUE_BYTES = 64 << 20;
 
   /**
    * Returns the scenario.
@@ -59,12 +62,8 @@ record Combination(Layer layer, long seed, int learners) {
   private Scenario requests(Operation operation) {
     Load load = layer.first(Settings.LOAD).orElseThrow();
     ScenarioBuilder test =
-        new ScenarioBuilder()
-            .members(layer.get(Settings.MEMBERS).only(Defaults.MEMBERS))
-            .driver(layer.get(Settings.DRIVER).only(Defaults.DRIVER))
-            .timeout(layer.get(Settings.TIMEOUT).only(Defaults.TIMEOUT))
-            .warmup(layer.warmup().orDefault(Defaults.WARMUPS, Defaults.WARMUP_LENGTH))
-            .measurement(measurement(load));
+        new ScenarioBuilder().warmup(layer.warmups()).measurement(measurement(operation, load));
+    Settings.ALL.forEach(setting -> store(setting, test));
     if (operation == Operation.MIX) {
       return mix(test, load);
     }
@@ -72,13 +71,13 @@ record Combination(Layer layer, long seed, int learners) {
       return turnover(test, operation, load);
     }
     Data data = data(operation);
-    test.target(target(Defaults.target(operation))).data(data);
+    test.target(layer.value(Settings.TARGET, operation)).data(data);
     if (operation.hasLeases()) {
       return leases(test, operation, load, data);
     }
     if (operation.hasConsistency()) {
-      test.consistency(layer.get(Settings.CONSISTENCY).only(Defaults.CONSISTENCY))
-          .limit(limit(operation).orElse(null));
+      test.consistency(layer.value(Settings.CONSISTENCY))
+          .limit(limit(layer.get(Settings.LIMIT), layer.existingKeys(), operation).orElse(null));
     }
     // a watch test sends puts to generate events
     return test.operation(operation == Operation.WATCH ? Operation.PUT : operation)
@@ -86,9 +85,13 @@ record Combination(Layer layer, long seed, int learners) {
         .build();
   }
 
+  private <T> void store(Setting<T> setting, ScenarioBuilder test) {
+    setting.store(layer.first(setting), test);
+  }
+
   private Scenario mix(ScenarioBuilder test, Load load) {
     Data data = data(Operation.MIX);
-    Mix mix = layer.mix().mix(layer, data, layer.get(Settings.NODES).only(1));
+    Mix mix = layer.mix().mix(layer, data, layer.value(Settings.NODES));
     int largest =
         mix.calls().stream()
             .filter(call -> call.operation().writes())
@@ -98,7 +101,7 @@ record Combination(Layer layer, long seed, int learners) {
     Load asked = layer.load().rated() ? ((OpenLoad) load).ofRates(mix) : load;
     boolean everyMember = WatchLayer.serverPerMember(layer);
     return test.operation(Operation.MIX)
-        .target(target(everyMember ? Target.ALL : Defaults.target(Operation.MIX)))
+        .target(everyMember ? Target.ALL : layer.value(Settings.TARGET, Operation.MIX))
         .load(fitting(asked, largest))
         .data(data)
         .mix(mix)
@@ -114,7 +117,7 @@ record Combination(Layer layer, long seed, int learners) {
             .map(one -> new Call(one, null, null, data, null, 1, null))
             .toList();
     return test.operation(Operation.MIX)
-        .target(target(Defaults.target(user)))
+        .target(layer.value(Settings.TARGET, user))
         .load(fitting(load, data.valueSizeBytes()))
         .data(data)
         .mix(new Mix(calls, null, null))
@@ -122,7 +125,7 @@ record Combination(Layer layer, long seed, int learners) {
   }
 
   private Scenario leases(ScenarioBuilder test, Operation operation, Load load, Data data) {
-    Duration ttl = layer.get(Settings.TTL).only(Scenario.defaultTtl(operation));
+    Duration ttl = layer.value(Settings.TTL, operation);
     if (operation.waitsForLeases()) {
       AwaitedLeases awaited = new AwaitedLeases(operation, load, data.keySpace(), ttl);
       test.warmup(awaited.warmup(layer)).measurement(awaited.measurement(layer));
@@ -130,23 +133,18 @@ record Combination(Layer layer, long seed, int learners) {
     return test.operation(operation).load(load).ttl(ttl).build();
   }
 
-  private Target target(Target usual) {
-    return layer.get(Settings.TARGET).only(usual);
-  }
-
-  private Optional<Integer> limit(Operation operation) {
-    Axis<Integer> limit = layer.get(Settings.LIMIT);
-    boolean unlimited =
-        layer.existingKeys().given() && !limit.given() && !operation.coversAllKeys();
+  /** Existing keys are listed without a limit, unless one is given. */
+  static Optional<Integer> limit(Axis<Integer> limit, Axis<?> existingKeys, Operation operation) {
+    boolean unlimited = existingKeys.given() && !limit.given() && !operation.coversAllKeys();
     return operation.hasLimit() && !unlimited
-        ? Optional.of(limit.only(Scenario.DEFAULT_LIMIT))
+        ? Optional.of(limit.only(Settings.LIMIT.defaultValue()))
         : Optional.empty();
   }
 
-  private Iterations measurement(Load load) {
+  private Iterations measurement(Operation operation, Load load) {
     return load instanceof OpenLoad open && open.rate() instanceof Rate.Phases phases
         ? new Iterations(1, new IterationLength.Time(phases.length()))
-        : layer.measurement().orDefault(Defaults.MEASUREMENTS, Defaults.MEASUREMENT_LENGTH);
+        : layer.measurements(operation);
   }
 
   private Optional<Watching> watching(Operation asked, Scenario requests) {
@@ -179,9 +177,9 @@ record Combination(Layer layer, long seed, int learners) {
             bytes ->
                 new Database(
                     bytes,
-                    layer.get(Settings.DB_HISTORY).only(1),
-                    layer.get(Settings.DB_FREE).only(0),
-                    layer.get(Settings.DB_VALUE_SIZE).only(Database.DEFAULT_VALUE_BYTES)));
+                    layer.value(Settings.DB_HISTORY),
+                    layer.value(Settings.DB_FREE),
+                    layer.value(Settings.DB_VALUE_SIZE)));
   }
 
   /** Gives every member's API server an equal share of the connections. */
@@ -205,11 +203,13 @@ record Combination(Layer layer, long seed, int learners) {
     return new OpenLoad(conns, open.rate(), open.arrival(), inFlight);
   }
 
+  /** Lowers the default limit for large values, because each in-flight request holds one. */
   private Load fitting(Load load, int valueSizeBytes) {
     if (!(load instanceof OpenLoad open) || layer.load().maxInFlight().given()) {
       return load;
     }
-    int most = Defaults.maxInFlight(open.conns(), valueSizeBytes);
+    int fitting = IN_FLIGHT_VALUE_BYTES / Math.max(1, valueSizeBytes);
+    int most = Math.max(open.conns(), Math.min(Settings.MAX_IN_FLIGHT.defaultValue(), fitting));
     return new OpenLoad(open.conns(), open.rate(), open.arrival(), most);
   }
 
@@ -218,55 +218,44 @@ record Combination(Layer layer, long seed, int learners) {
       return ExistingKeysReader.data(layer.existingKeys().plain().get(0), seed);
     }
     if (!operation.hasKeys()) {
-      return ValueSize.NONE.data(Defaults.KEY_SIZE, 1, KeyOrder.SEQUENTIAL, seed);
+      return ValueSize.NONE.data(Settings.KEY_SIZE.defaultValue(), 1, KeyOrder.SEQUENTIAL, seed);
     }
-    int keySize = layer.get(Settings.KEY_SIZE).only(Defaults.KEY_SIZE);
-    ValueSize valueSize =
-        operation.hasValues()
-            ? layer.get(Settings.VALUE_SIZE).only(Defaults.VALUE_SIZE)
-            : ValueSize.NONE;
-    KeySpace keySpace = layer.get(Settings.KEY_SPACE).only(Defaults.keySpace(operation));
-    KeyOrder order = layer.get(Settings.KEY_ORDER).only(Defaults.keyOrder(operation));
+    int keySize = layer.value(Settings.KEY_SIZE);
+    ValueSize valueSize = operation.hasValues() ? layer.value(Settings.VALUE_SIZE) : ValueSize.NONE;
+    KeySpace keySpace = layer.value(Settings.KEY_SPACE, operation);
+    KeyOrder order = layer.value(Settings.KEY_ORDER, operation);
     Data data = valueSize.data(keySize, keySpace.keys(keySize, valueSize), order, seed);
     if (operation == Operation.STM) {
-      return inStm(data);
+      Stm stm = StmLayer.settings(layer);
+      checkArgument(allows(KeyOrder.UNIFORM), "stm requires the key-order uniform");
+      return inTransactions(data, KeyOrder.UNIFORM, null, stm);
     }
-    return operation == Operation.TXN && layer.get(Settings.TXN_PUTS).given()
-        ? inBatches(data)
-        : data;
+    Optional<Integer> puts = layer.first(Settings.TXN_PUTS);
+    if (operation == Operation.TXN && puts.isPresent()) {
+      checkArgument(
+          data.leastValueBytes() == null && allows(KeyOrder.SEQUENTIAL),
+          "txn-puts requires a single value-size and the key-order sequential");
+      return inTransactions(data, KeyOrder.SEQUENTIAL, puts.get(), null);
+    }
+    return data;
   }
 
-  private Data inStm(Data data) {
-    Stm stm = StmLayer.settings(layer);
-    checkArgument(
-        layer.get(Settings.KEY_ORDER).only(KeyOrder.UNIFORM) == KeyOrder.UNIFORM,
-        "stm requires the key-order uniform");
+  /** Whether the profile asks for no other order. */
+  private boolean allows(KeyOrder order) {
+    return layer.get(Settings.KEY_ORDER).only(order) == order;
+  }
+
+  private Data inTransactions(
+      Data data, KeyOrder order, @Nullable Integer puts, @Nullable Stm stm) {
     return new Data(
         data.keySizeBytes(),
         data.valueSizeBytes(),
         data.keySpace(),
-        KeyOrder.UNIFORM,
+        order,
         seed,
         data.leastValueBytes(),
         null,
-        null,
+        puts,
         stm);
-  }
-
-  private Data inBatches(Data data) {
-    checkArgument(
-        data.leastValueBytes() == null
-            && layer.get(Settings.KEY_ORDER).only(KeyOrder.SEQUENTIAL) == KeyOrder.SEQUENTIAL,
-        "txn-puts requires a single value-size and the key-order sequential");
-    return new Data(
-        data.keySizeBytes(),
-        data.valueSizeBytes(),
-        data.keySpace(),
-        KeyOrder.SEQUENTIAL,
-        seed,
-        null,
-        null,
-        layer.get(Settings.TXN_PUTS).only(1),
-        null);
   }
 }

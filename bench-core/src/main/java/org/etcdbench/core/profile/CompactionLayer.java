@@ -12,7 +12,7 @@ final class CompactionLayer {
   private CompactionLayer() {}
 
   static Optional<PeriodicCompaction> settings(Layer layer) {
-    long kept = layer.get(Settings.COMPACT_KEEP).only(PeriodicCompaction.DEFAULT_KEPT_REVISIONS);
+    long kept = layer.value(Settings.COMPACT_KEEP);
     return layer
         .get(Settings.COMPACT_INTERVAL)
         .only(Optional.empty())

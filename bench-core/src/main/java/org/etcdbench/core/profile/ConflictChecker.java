@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.etcdbench.core.profile.Axis.Located;
 import org.etcdbench.core.scenario.ClosedLoad;
+import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.ExistingKeys;
@@ -17,16 +17,16 @@ import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.PerMemberServers;
 import org.etcdbench.core.scenario.Rate;
-import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.scenario.setting.KeySpace;
-import org.etcdbench.core.scenario.setting.ScenarioBounds;
+import org.etcdbench.core.scenario.setting.NestedSettings;
 import org.etcdbench.core.scenario.setting.Setting;
 import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.scenario.setting.ValueSize;
 
 /** Finds settings of a scenario that are valid separately but conflict with each other. */
 final class ConflictChecker {
+
   private final Layer layer;
   private final MemberNames names;
   private final Problems problems;
@@ -54,7 +54,7 @@ final class ConflictChecker {
     self.keys();
     self.existingKeys(own);
     self.txnPuts(own);
-    self.inTxn(own);
+
     self.stm(own);
     self.dependentKeys(own);
     self.lists();
@@ -92,14 +92,21 @@ final class ConflictChecker {
       return;
     }
     SourceLocation place = layer.mix().calls().values().get(0).place().orLater(entry);
-    for (int nodes : layer.get(Settings.NODES).orDefault(1).plain()) {
+    for (int nodes : layer.values(Settings.NODES).plain()) {
       try {
-        var unused = layer.mix().mix(layer, Defaults.DATA, nodes);
+        var unused = layer.mix().mix(layer, defaultData(), nodes);
       } catch (IllegalArgumentException e) {
         problems.add(place, "mix: " + e.getMessage());
         return;
       }
     }
+  }
+
+  private static Data defaultData() {
+    int keySize = Settings.KEY_SIZE.defaultValue();
+    ValueSize values = Settings.VALUE_SIZE.defaultValue();
+    return values.data(
+        keySize, Settings.KEY_SPACE.defaultValue().keys(keySize, values), KeyOrder.SEQUENTIAL, 1);
   }
 
   private void phasesExist() {
@@ -111,17 +118,19 @@ final class ConflictChecker {
             .flatMap(rate -> ((Rate.Phases) rate).phases().stream())
             .flatMap(phase -> phase.named().stream())
             .toList();
-    layer.mix().calls().plain().forEach(call -> phaseExists("mix.phase", call.phase(), names));
-    phaseExists("rewatch", layer.get(Settings.REWATCH), names);
-    phaseExists("housekeeping", layer.get(Settings.HOUSEKEEPING), names);
+    for (CallLayer call : layer.mix().calls().plain()) {
+      phaseExists(NestedSettings.CALL_PHASE, call.get(NestedSettings.CALL_PHASE), names);
+    }
+    phaseExists(Settings.REWATCH, layer.get(Settings.REWATCH), names);
+    phaseExists(Settings.HOUSEKEEPING, layer.get(Settings.HOUSEKEEPING), names);
   }
 
-  private void phaseExists(String key, Axis<String> named, List<String> phases) {
+  private void phaseExists(Setting<?> setting, Axis<String> named, List<String> phases) {
     for (Located<String> phase : named.values()) {
       if (!phases.contains(phase.value())) {
         problems.add(
             phase.place(),
-            key
+            setting.key()
                 + ": the load has no phase '"
                 + phase.value()
                 + "'"
@@ -141,31 +150,24 @@ final class ConflictChecker {
         own.get(Settings.API_SERVERS),
         "api-servers requires an operation that updates keys, and this scenario has none");
     if (layer.get(Settings.API_SERVERS).given()) {
-      if (!layer.mix().calls().given()) {
-        own.get(Settings.API_SERVERS)
-            .values()
-            .forEach(one -> problems.add(one.place(), WatchLayer.NEEDS_RESOURCES));
-      }
+      requireKey(
+          layer.mix().calls().given(), own.get(Settings.API_SERVERS), WatchLayer.NEEDS_RESOURCES);
       return;
     }
-    own.get(Settings.HOUSEKEEPING)
-        .values()
-        .forEach(
-            one ->
-                problems.add(
-                    one.place(),
-                    "housekeeping requires api-servers; set their number, such as api-servers: 3"));
-    if (!layer.get(Settings.WATCHERS).given()
-        && !layer.get(Settings.OPERATION).plain().contains(Operation.WATCH)) {
-      Stream.concat(
-              own.get(Settings.PREV_KV).values().stream(),
-              own.get(Settings.REWATCH).values().stream())
-          .forEach(
-              one ->
-                  problems.add(
-                      one.place(),
-                      "prev-kv and rewatch require watchers; set a number of watchers, such as watchers: 3"));
+    reportEach(
+        own.get(Settings.HOUSEKEEPING),
+        "housekeeping requires api-servers; set their number, such as api-servers: 3");
+    for (Setting<?> setting : List.of(Settings.PREV_KV, Settings.REWATCH)) {
+      requireKey(
+          isWatched(),
+          own.get(setting),
+          "prev-kv and rewatch require watchers; set a number of watchers, such as watchers: 3");
     }
+  }
+
+  private boolean isWatched() {
+    return layer.get(Settings.WATCHERS).given()
+        || layer.get(Settings.OPERATION).plain().contains(Operation.WATCH);
   }
 
   private void serverPerMember() {
@@ -202,8 +204,7 @@ final class ConflictChecker {
 
   private void target() {
     for (Located<Target> target : layer.get(Settings.TARGET).values()) {
-      for (Located<Integer> members :
-          layer.get(Settings.MEMBERS).orDefault(Defaults.MEMBERS).values()) {
+      for (Located<Integer> members : layer.values(Settings.MEMBERS).values()) {
         SourceLocation place = target.place().orLater(members.place());
         int size = members.value();
         String label = target.value().label();
@@ -225,7 +226,7 @@ final class ConflictChecker {
   }
 
   private void load() {
-    if (layer.get(Settings.IDLE_CONNS).only(false)) {
+    if (layer.value(Settings.IDLE_CONNS)) {
       return;
     }
     for (Located<Load> load : layer.load().loads()) {
@@ -246,8 +247,8 @@ final class ConflictChecker {
   /** Checks settings that require an open load or conflict with one. */
   private void openLoad(LoadLayer own) {
     if (!layer.load().open()) {
-      own.arrival().values().forEach(a -> requiresOpenLoad("arrival", a.place()));
-      own.maxInFlight().values().forEach(a -> requiresOpenLoad("max-in-flight", a.place()));
+      reportEach(own.arrival(), requiresOpenLoad(Settings.ARRIVAL));
+      reportEach(own.maxInFlight(), requiresOpenLoad(Settings.MAX_IN_FLIGHT));
       return;
     }
     for (Located<Integer> conns : layer.load().conns().values()) {
@@ -275,22 +276,17 @@ final class ConflictChecker {
     }
   }
 
-  private void requiresOpenLoad(String key, SourceLocation place) {
-    problems.add(place, requiresOpenLoad(key));
-  }
-
-  static String requiresOpenLoad(String key) {
-    return key + " applies only to an open load (a scenario with rate or phases)";
+  static String requiresOpenLoad(Setting<?> setting) {
+    return setting.key() + " applies only to an open load (a scenario with rate or phases)";
   }
 
   private void lengths(LengthLayer own) {
     if (layer.load().phases().given()) {
-      own.length().values().forEach(length -> reportPhaseConflict("measurement", length.place()));
-      own.iterations()
-          .values()
-          .forEach(count -> reportPhaseConflict("measurement.iterations", count.place()));
-      overridden(layer.measurement().length(), "measurement");
-      overridden(layer.measurement().iterations(), "measurement.iterations");
+      reportPhaseConflict(NestedSettings.MEASUREMENT, own.length(), layer.measurement().length());
+      reportPhaseConflict(
+          NestedSettings.MEASUREMENT_ITERATIONS,
+          own.iterations(),
+          layer.measurement().iterations());
       return;
     }
     boolean gated =
@@ -300,7 +296,7 @@ final class ConflictChecker {
       layer
           .measurement()
           .length()
-          .orDefault(Defaults.MEASUREMENT_LENGTH)
+          .orDefault(new IterationLength.Time(NestedSettings.MEASUREMENT_TIME.defaultValue()))
           .values()
           .forEach(this::checkSteadyStateLength);
     }
@@ -334,28 +330,22 @@ final class ConflictChecker {
         .forEach(count -> problems.add(count.place(), LengthLayer.notOneWarmup(count.value())));
   }
 
-  /** Rejects command-line overrides only; top-level values may be meant for other entries. */
-  private void overridden(Axis<?> axis, String key) {
-    axis.values().stream()
-        .map(Located::place)
-        .filter(SourceLocation::overrides)
-        .forEach(place -> reportPhaseConflict(key, place));
-  }
-
-  private void reportPhaseConflict(String key, SourceLocation place) {
-    problems.add(
-        place,
-        key + " cannot be combined with phases, which define the measurement time; remove it");
+  /** Of inherited values, rejects only overrides; top-level ones may be meant for other entries. */
+  private void reportPhaseConflict(Setting<?> setting, Axis<?> own, Axis<?> merged) {
+    String message =
+        setting.key()
+            + " cannot be combined with phases, which define the measurement time; remove it";
+    reportEach(own, message);
+    if (merged.values().stream().anyMatch(one -> one.place().overrides())) {
+      reportEach(merged, message);
+    }
   }
 
   private void keys() {
-    for (Located<Integer> size :
-        layer.get(Settings.KEY_SIZE).orDefault(Defaults.KEY_SIZE).values()) {
-      for (Located<KeySpace> space :
-          layer.get(Settings.KEY_SPACE).orDefault(Defaults.KEY_SPACE).values()) {
+    for (Located<Integer> size : layer.values(Settings.KEY_SIZE).values()) {
+      for (Located<KeySpace> space : layer.values(Settings.KEY_SPACE).values()) {
         try {
-          for (ValueSize values :
-              layer.get(Settings.VALUE_SIZE).orDefault(Defaults.VALUE_SIZE).plain()) {
+          for (ValueSize values : layer.values(Settings.VALUE_SIZE).plain()) {
             var unused =
                 values.data(
                     size.value(), space.value().keys(size.value(), values), KeyOrder.SEQUENTIAL, 1);
@@ -372,17 +362,12 @@ final class ConflictChecker {
       if (layer.mix().calls().given()) {
         problems.add(keys.place(), "in a mix, set existing-keys on each call that reads them");
       }
-      Stream.of(
-              own.get(Settings.KEY_SIZE),
-              own.get(Settings.VALUE_SIZE),
-              own.get(Settings.KEY_SPACE),
-              own.get(Settings.KEY_ORDER))
-          .flatMap(axis -> axis.values().stream())
-          .forEach(
-              one ->
-                  problems.add(
-                      one.place(),
-                      "key-size, value-size, key-space and key-order do not apply to existing-keys"));
+      for (Setting<?> setting :
+          List.of(Settings.KEY_SIZE, Settings.VALUE_SIZE, Settings.KEY_SPACE, Settings.KEY_ORDER)) {
+        reportEach(
+            own.get(setting),
+            "key-size, value-size, key-space and key-order do not apply to existing-keys");
+      }
     }
   }
 
@@ -391,10 +376,8 @@ final class ConflictChecker {
         Operation.TXN::equals,
         own.get(Settings.TXN_PUTS),
         "txn-puts applies only to txn, and this scenario has none");
-    for (Located<Integer> puts : layer.get(Settings.TXN_PUTS).values()) {
-      if (layer.mix().calls().given() || layer.get(Settings.WATCHERS).given()) {
-        problems.add(puts.place(), "txn-puts cannot be combined with mix or watchers");
-      }
+    if (layer.mix().calls().given() || layer.get(Settings.WATCHERS).given()) {
+      reportEach(layer.get(Settings.TXN_PUTS), "txn-puts cannot be combined with mix or watchers");
     }
   }
 
@@ -409,11 +392,8 @@ final class ConflictChecker {
 
   /** Checks the keys that only refine another key. */
   private void dependentKeys(Layer own) {
-    boolean watched =
-        layer.get(Settings.WATCHERS).given()
-            || layer.get(Settings.OPERATION).plain().contains(Operation.WATCH);
     requireKey(
-        watched,
+        isWatched(),
         own.get(Settings.WATCH_KEYS),
         "watch-keys requires watchers, such as watchers: 100");
     requireKey(
@@ -424,18 +404,17 @@ final class ConflictChecker {
         layer.get(Settings.COMPACT_INTERVAL).given(),
         own.get(Settings.COMPACT_KEEP),
         "compact-keep requires compact-interval, such as compact-interval: 10s");
+    requireKey(layer.mix().calls().given(), own.get(Settings.IN_TXN), "in-txn requires mix");
   }
 
   private void requireKey(boolean given, Axis<?> dependent, String message) {
     if (!given) {
-      dependent.values().forEach(one -> problems.add(one.place(), message));
+      reportEach(dependent, message);
     }
   }
 
-  private void inTxn(Layer own) {
-    if (!layer.mix().calls().given()) {
-      own.mix().inTxn().values().forEach(one -> problems.add(one.place(), "in-txn requires mix"));
-    }
+  private void reportEach(Axis<?> key, String message) {
+    key.values().forEach(one -> problems.add(one.place(), message));
   }
 
   private void leases(Layer own, SourceLocation entry) {
@@ -467,14 +446,9 @@ final class ConflictChecker {
             entry,
             "expiry requires rate, the number of writes per second to send while leases expire");
       }
-      own.measurement()
-          .length()
-          .values()
-          .forEach(
-              length ->
-                  problems.add(
-                      length.place(),
-                      "expiry is measured until all leases have expired; remove measurement.time"));
+      reportEach(
+          own.measurement().length(),
+          "expiry is measured until all leases have expired; remove measurement.time");
     }
   }
 
@@ -485,12 +459,10 @@ final class ConflictChecker {
             .noneMatch(one -> one.hasLimit() && one.readsValues())) {
       return;
     }
-    for (Located<Integer> limit :
-        layer.get(Settings.LIMIT).orDefault(Scenario.DEFAULT_LIMIT).values()) {
-      for (Located<ValueSize> size :
-          layer.get(Settings.VALUE_SIZE).orDefault(Defaults.VALUE_SIZE).values()) {
+    for (Located<Integer> limit : layer.values(Settings.LIMIT).values()) {
+      for (Located<ValueSize> size : layer.values(Settings.VALUE_SIZE).values()) {
         try {
-          ScenarioBounds.list(limit.value(), size.value().maxBytes());
+          size.value().checkList(limit.value());
         } catch (IllegalArgumentException e) {
           problems.add(limit.place().orLater(size.place()), String.valueOf(e.getMessage()));
         }

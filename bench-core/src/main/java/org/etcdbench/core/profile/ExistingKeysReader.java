@@ -7,24 +7,22 @@ import org.etcdbench.core.profile.Axis.Located;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.ExistingKeys;
 import org.etcdbench.core.scenario.KeyOrder;
+import org.etcdbench.core.scenario.setting.NestedSettings;
 
 /** Reads the {@code existing-keys} map of a scenario, or of a call in a mix. */
 final class ExistingKeysReader {
-  private static final String NAME = "existing-keys";
-
   private ExistingKeysReader() {}
 
   static Axis<ExistingKeys> read(Section scenario) {
-    if (!scenario.has(NAME)) {
+    if (!scenario.has(NestedSettings.EXISTING_KEYS)) {
       return Axis.absent();
     }
-    Section map = scenario.inner(NAME, Keys.EXISTING_KEYS);
-    map.exclude("key", "prefix");
-    Optional<String> key = text(map, "key");
-    Optional<String> prefix = text(map, "prefix");
-    Optional<String> end = text(map, "end");
-    if (!map.has("key") && !map.has("prefix")) {
-      map.reportAt(map.place(), "key or " + NAME + ".prefix is missing");
+    Section map = scenario.inner(NestedSettings.EXISTING_KEYS);
+    Optional<String> key = map.read(NestedSettings.EXISTING_KEY).first();
+    Optional<String> prefix = map.read(NestedSettings.EXISTING_PREFIX).first();
+    Optional<String> end = map.read(NestedSettings.EXISTING_END).first();
+    if (!map.has(NestedSettings.EXISTING_KEY) && !map.has(NestedSettings.EXISTING_PREFIX)) {
+      map.reportAt(map.place(), "key or existing-keys.prefix is missing");
     }
     List<Located<ExistingKeys>> keys =
         key
@@ -55,9 +53,5 @@ final class ExistingKeysReader {
         keys,
         null,
         null);
-  }
-
-  private static Optional<String> text(Section map, String key) {
-    return map.single(key, (name, text) -> text).plain().stream().findFirst();
   }
 }

@@ -4,7 +4,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.core.scenario.ExistingKeys;
-import org.etcdbench.core.scenario.setting.ScenarioBounds;
+import org.etcdbench.core.scenario.Iterations;
+import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.setting.NestedSettings;
 import org.etcdbench.core.scenario.setting.Setting;
 import org.etcdbench.core.scenario.setting.Settings;
 
@@ -23,23 +25,23 @@ record Layer(
     Axis<ExistingKeys> existingKeys) {
 
   static Layer read(Section section) {
-    MixLayer mix = MixLayer.read(section);
-    LoadLayer load = LoadLayer.read(section, mix.rated());
+
     Map<Setting<?>, Axis<?>> axes = new HashMap<>();
     for (Setting<?> setting : Settings.ALL) {
-      if (setting.form() == Setting.Form.SCENARIO_VALUE
-          && section.has(setting.key())
-          && !LoadLayer.SETTINGS.contains(setting)
-          && !MixLayer.SETTINGS.contains(setting)) {
+      if (setting.scope() == Setting.Scope.SCENARIO
+          && setting.entries().isEmpty()
+          && section.has(setting)
+          && !LoadLayer.SETTINGS.contains(setting)) {
         axes.put(setting, section.read(setting));
       }
     }
+    MixLayer mix = MixLayer.read(section);
     return new Layer(
         axes,
-        load,
+        LoadLayer.read(section, mix.rated()),
         mix,
-        LengthLayer.readWarmup(section.inner("warmup", Keys.WARMUP), ScenarioBounds.WARMUPS),
-        LengthLayer.read(section.inner("measurement", Keys.LENGTH), ScenarioBounds.MEASUREMENTS),
+        LengthLayer.readWarmup(section.inner(NestedSettings.WARMUP)),
+        LengthLayer.readMeasurement(section.inner(NestedSettings.MEASUREMENT)),
         ExistingKeysReader.read(section));
   }
 
@@ -50,7 +52,32 @@ record Layer(
 
   /** Returns a setting's first value; empty if it is absent or invalid. */
   <T> Optional<T> first(Setting<T> setting) {
-    return get(setting).plain().stream().findFirst();
+    return get(setting).first();
+  }
+
+  /** Returns a setting's first value, or its default. */
+  <T> T value(Setting<T> setting) {
+    return get(setting).only(setting.defaultValue());
+  }
+
+  <T> T value(Setting<T> setting, Operation operation) {
+    return get(setting).only(setting.defaultFor(operation));
+  }
+
+  /** Returns all values of a setting, or its default. */
+  <T> Axis<T> values(Setting<T> setting) {
+    return get(setting).orDefault(setting.defaultValue());
+  }
+
+  Iterations warmups() {
+    return warmup.orDefault(
+        NestedSettings.WARMUP_ITERATIONS.defaultValue(), NestedSettings.WARMUP_TIME);
+  }
+
+  Iterations measurements(Operation operation) {
+    return measurement.orDefault(
+        NestedSettings.MEASUREMENT_ITERATIONS.defaultFor(operation),
+        NestedSettings.MEASUREMENT_TIME);
   }
 
   <T> Layer with(Setting<T> setting, Axis<T> axis) {
@@ -69,7 +96,7 @@ record Layer(
     return new Layer(
         merged,
         load.over(below.load),
-        get(Settings.OPERATION).given() ? mix : mix.over(below.mix),
+        get(Settings.OPERATION).given() || mix.calls().given() ? mix : below.mix,
         warmup.over(below.warmup),
         measurement.over(below.measurement),
         existingKeys.over(below.existingKeys));

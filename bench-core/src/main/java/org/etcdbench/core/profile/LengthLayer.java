@@ -1,11 +1,16 @@
 package org.etcdbench.core.profile;
 
+import static com.google.common.base.Preconditions.checkArgument;
+import static org.etcdbench.core.scenario.setting.NestedSettings.WARMUP_LIMIT;
+import static org.etcdbench.core.scenario.setting.NestedSettings.WARMUP_REQUESTS;
+import static org.etcdbench.core.scenario.setting.NestedSettings.WARMUP_TIME;
+import static org.etcdbench.core.scenario.setting.NestedSettings.WARMUP_WINDOW;
+
 import java.time.Duration;
-import java.util.Locale;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
-import org.etcdbench.core.scenario.setting.ValueParser;
-import org.etcdbench.core.scenario.setting.Values;
+import org.etcdbench.core.scenario.setting.NestedSettings;
+import org.etcdbench.core.scenario.setting.Setting;
 
 /**
  * Profile settings for a warm-up or measurement, possibly merged from several maps.
@@ -13,80 +18,72 @@ import org.etcdbench.core.scenario.setting.Values;
  * @param length the {@code time}, {@code requests} or {@code total} of each iteration
  */
 record LengthLayer(Axis<Integer> iterations, Axis<IterationLength> length) {
-  private static final String TIME = "time";
-  private static final String REQUESTS = "requests";
-
-  private static final String TOTAL = "total";
   static final int ONE_WARMUP = 1;
 
-  private static final Duration WINDOW = Duration.ofSeconds(60);
-  private static final Duration LIMIT = Duration.ofMinutes(10);
-
-  static LengthLayer read(Section section, ValueParser<Integer> iterations) {
-    section.exclude(TIME, REQUESTS);
-    section.exclude(TIME, TOTAL);
-    section.exclude(REQUESTS, TOTAL);
-    Axis<IterationLength> time =
-        section.single(TIME, (n, text) -> new IterationLength.Time(Values.duration(n, text)));
-    Axis<IterationLength> requests = section.single(REQUESTS, requests(false));
-    Axis<IterationLength> total = section.single(TOTAL, requests(true));
+  static LengthLayer readMeasurement(Section section) {
     return new LengthLayer(
-        section.single("iterations", iterations), time.over(requests).over(total));
+        section.read(NestedSettings.MEASUREMENT_ITERATIONS),
+        timeOrRequests(
+                section, NestedSettings.MEASUREMENT_TIME, NestedSettings.MEASUREMENT_REQUESTS)
+            .over(
+                section.read(
+                    NestedSettings.MEASUREMENT_TOTAL,
+                    count -> new IterationLength.Requests(count, true))));
   }
 
-  private static ValueParser<IterationLength> requests(boolean exact) {
-    return (name, text) -> new IterationLength.Requests(Values.whole(name, text), exact);
+  private static Axis<IterationLength> timeOrRequests(
+      Section section, Setting<Duration> time, Setting<Long> requests) {
+    Axis<IterationLength> timed = section.read(time, IterationLength.Time::new);
+    return timed.over(section.read(requests, count -> new IterationLength.Requests(count, false)));
   }
 
   /** Reads a warm-up, including the optional gate that decides when it ends. */
-  static LengthLayer readWarmup(Section section, ValueParser<Integer> iterations) {
-    LengthLayer plain = read(section, iterations);
-    Axis<Duration> window = section.single("window", Values::duration);
-    Axis<Duration> limit = section.single("limit", Values::duration);
+  static LengthLayer readWarmup(Section section) {
+    Axis<Integer> iterations = section.read(NestedSettings.WARMUP_ITERATIONS);
+    Axis<IterationLength> plain = timeOrRequests(section, WARMUP_TIME, WARMUP_REQUESTS);
+    Duration window = section.value(WARMUP_WINDOW);
+    Duration limit = section.value(WARMUP_LIMIT);
     Axis<IterationLength> gated =
-        section.single(
-            "gate",
-            (name, text) ->
-                switch (Values.keyword(text)) {
-                  case "steady" -> steady(section, plain, window, limit);
-                  case TIME, REQUESTS -> byLength(section, plain, Values.keyword(text));
-                  default ->
-                      throw new IllegalArgumentException(
-                          name + " must be time, requests or steady, got: '" + text + "'");
-                });
-    if (!section.has("gate")) {
-      section.report("window", "window applies only to gate: steady");
-      section.report("limit", "limit applies only to gate: steady");
+        section.read(
+            NestedSettings.WARMUP_GATE,
+            gate ->
+                gate.equals("steady")
+                    ? steady(section, iterations.only(ONE_WARMUP), window, limit)
+                    : byLength(section, plain, gate));
+    if (!section.has(NestedSettings.WARMUP_GATE)) {
+      section.report(WARMUP_WINDOW, "window applies only to gate: steady");
+      section.report(WARMUP_LIMIT, "limit applies only to gate: steady");
     }
-    return new LengthLayer(plain.iterations(), gated.over(plain.length()));
+    return new LengthLayer(iterations, gated.over(plain));
   }
 
   private static IterationLength steady(
-      Section section, LengthLayer plain, Axis<Duration> window, Axis<Duration> limit) {
+      Section section, int iterations, Duration window, Duration limit) {
     requireNone(
-        section, "%s cannot be combined with gate: steady; use window and limit", TIME, REQUESTS);
-    int iterations = plain.iterations().only(ONE_WARMUP);
+        section,
+        "cannot be combined with gate: steady; use window and limit",
+        WARMUP_TIME,
+        WARMUP_REQUESTS);
     if (iterations != ONE_WARMUP) {
       throw new IllegalArgumentException(notOneWarmup(iterations));
     }
-    return new IterationLength.Steady(window.only(WINDOW), limit.only(LIMIT));
+    return new IterationLength.Steady(window, limit);
   }
 
-  private static IterationLength byLength(Section section, LengthLayer plain, String gate) {
-    requireNone(section, "%s applies only to gate: steady", "window", "limit");
+  private static IterationLength byLength(
+      Section section, Axis<IterationLength> plain, String gate) {
+    requireNone(section, "applies only to gate: steady", WARMUP_WINDOW, WARMUP_LIMIT);
     requireNone(
-        section, "%s cannot be combined with gate: " + gate, gate.equals(TIME) ? REQUESTS : TIME);
-    if (plain.length().values().isEmpty()) {
-      throw new IllegalArgumentException("warmup.gate " + gate + " needs warmup." + gate);
-    }
-    return plain.length().values().get(0).value();
+        section,
+        "cannot be combined with gate: " + gate,
+        gate.equals(WARMUP_TIME.name()) ? WARMUP_REQUESTS : WARMUP_TIME);
+    checkArgument(!plain.values().isEmpty(), "warmup.gate %s needs warmup.%s", gate, gate);
+    return plain.first().orElseThrow();
   }
 
-  private static void requireNone(Section section, String message, String... keys) {
-    for (String key : keys) {
-      if (section.has(key)) {
-        throw new IllegalArgumentException("warmup: " + String.format(Locale.ROOT, message, key));
-      }
+  private static void requireNone(Section section, String reason, Setting<?>... settings) {
+    for (Setting<?> setting : settings) {
+      checkArgument(!section.has(setting), "warmup: %s %s", setting.name(), reason);
     }
   }
 
@@ -100,8 +97,8 @@ record LengthLayer(Axis<Integer> iterations, Axis<IterationLength> length) {
   }
 
   /** Applies defaults. A steady-state warm-up runs once, whatever count it inherits. */
-  Iterations orDefault(int count, IterationLength otherwise) {
-    IterationLength each = length.only(otherwise);
+  Iterations orDefault(int count, Setting<Duration> time) {
+    IterationLength each = length.only(new IterationLength.Time(time.defaultValue()));
     boolean gated = each instanceof IterationLength.Steady;
     return new Iterations(gated ? ONE_WARMUP : iterations.only(count), each);
   }

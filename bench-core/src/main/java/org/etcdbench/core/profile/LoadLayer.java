@@ -38,30 +38,29 @@ record LoadLayer(
           Settings.ARRIVAL,
           Settings.MAX_IN_FLIGHT);
 
+  /** The settings that conflict with the rates of a mix's calls. */
+  private static final List<Setting<?>> TOTALS =
+      List.of(Settings.LOAD, Settings.CLIENTS, Settings.RATE);
+
   static LoadLayer read(Section section, boolean callsHaveRates) {
     boolean rated =
         callsHaveRates
-            && Stream.of("load", "clients", "rate")
-                .flatMap(key -> section.node(key).stream())
+            && TOTALS.stream()
+                .flatMap(setting -> section.node(setting).stream())
                 .noneMatch(value -> value.place().overrides());
     if (rated) {
-      List.of("load", "clients", "rate")
-          .forEach(
-              key ->
-                  section.report(
-                      key,
-                      key
-                          + " cannot be set when the mix calls have rates, because their sum is the total rate; remove it"));
+      for (Setting<?> setting : TOTALS) {
+        section.report(
+            setting,
+            setting.key()
+                + " cannot be set when the mix calls have rates, because their sum is the total rate; remove it");
+      }
     }
-    List.of("conns", "clients", "rate", "phases").forEach(key -> section.exclude("load", key));
-    section.exclude("clients", "rate");
-    section.exclude("clients", "phases");
-    section.exclude("rate", "phases");
     return new LoadLayer(
         section.read(Settings.LOAD),
         section.read(Settings.CONNS),
         section.read(Settings.CLIENTS),
-        section.read(Settings.RATE),
+        section.read(Settings.RATE, Rate.Constant::new),
         PhaseReader.read(section, rated),
         section.read(Settings.ARRIVAL),
         section.read(Settings.MAX_IN_FLIGHT),
@@ -107,17 +106,17 @@ record LoadLayer(
         decided ? rated : below.rated);
   }
 
-  /** Returns all load combinations, with conns varying slowest. The default is 1/1. */
+  /** Returns all load combinations, with conns varying slowest. */
   List<Located<Load>> loads() {
     if (pairs.given()) {
       return pairs.values();
     }
     List<Located<Load>> loads = new ArrayList<>();
-    for (Located<Integer> a : conns.orDefault(1).values()) {
+    for (Located<Integer> a : conns.orDefault(Settings.CONNS.defaultValue()).values()) {
       if (open()) {
         addOpen(a, loads);
       } else {
-        for (Located<Integer> b : clients.orDefault(1).values()) {
+        for (Located<Integer> b : clients.orDefault(Settings.CLIENTS.defaultValue()).values()) {
           loads.add(
               new Located<>(new ClosedLoad(a.value(), b.value()), a.place().orLater(b.place())));
         }
@@ -127,14 +126,14 @@ record LoadLayer(
   }
 
   private void addOpen(Located<Integer> of, List<Located<Load>> loads) {
-    int inFlight = maxInFlight.only(Defaults.maxInFlight(of.value()));
+    int inFlight = maxInFlight.only(Math.max(of.value(), Settings.MAX_IN_FLIGHT.defaultValue()));
     if (inFlight < of.value()) {
       return;
     }
     // The placeholder rate is later replaced by the sum of the mix's call rates.
     Axis<Rate> any = rated ? phases.orDefault(new Rate.Constant(1)) : rate.over(phases);
     for (Located<Rate> one : any.values()) {
-      for (Located<Arrival> spread : arrival.orDefault(Defaults.ARRIVAL).values()) {
+      for (Located<Arrival> spread : arrival.orDefault(Settings.ARRIVAL.defaultValue()).values()) {
         loads.add(
             new Located<>(
                 new OpenLoad(of.value(), one.value(), spread.value(), inFlight),

@@ -3,6 +3,8 @@ package org.etcdbench.core.profile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.etcdbench.core.scenario.setting.Setting;
 
 /** A YAML map with distinct keys, in file order. */
 record MapNode(SourceLocation place, List<Entry> entries) implements Node {
@@ -21,6 +23,25 @@ record MapNode(SourceLocation place, List<Entry> entries) implements Node {
 
   Optional<Entry> find(String key) {
     return entries.stream().filter(e -> e.key().equals(key)).findFirst();
+  }
+
+  List<String> keys() {
+    return entries.stream().map(Entry::key).toList();
+  }
+
+  Optional<Node> value(Setting<?> setting) {
+    return find(setting.name()).map(Entry::value);
+  }
+
+  boolean has(Setting<?> setting) {
+    return value(setting).isPresent();
+  }
+
+  /** The maps in a setting's list; empty if its value is no list. */
+  Stream<MapNode> maps(Setting<?> setting) {
+    return value(setting).orElse(null) instanceof ListNode list
+        ? list.items().stream().filter(MapNode.class::isInstance).map(MapNode.class::cast)
+        : Stream.empty();
   }
 
   /** Returns a copy with the entry appended, removing any entry with the same key. */

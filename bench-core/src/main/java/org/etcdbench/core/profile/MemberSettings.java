@@ -10,23 +10,31 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.etcdbench.core.access.Secrets;
+import org.etcdbench.core.scenario.setting.NestedSettings;
+import org.etcdbench.core.scenario.setting.Setting;
 import org.etcdbench.core.scenario.setting.ValueParser;
 import org.etcdbench.core.scenario.setting.Values;
 
 /** The maps {@code etcd.flags} and {@code etcd.env}, whose keys the user chooses. */
 enum MemberSettings {
-  FLAGS("flags", "[a-z][a-z0-9-]*", "a flag name without leading dashes, like snapshot-count"),
-  ENV("env", "[A-Za-z_][A-Za-z0-9_]*", "a variable name of letters, digits and '_', like GOGC");
+  FLAGS(
+      NestedSettings.ETCD_FLAGS,
+      "[a-z][a-z0-9-]*",
+      "a flag name without leading dashes, like snapshot-count"),
+  ENV(
+      NestedSettings.ETCD_ENV,
+      "[A-Za-z_][A-Za-z0-9_]*",
+      "a variable name of letters, digits and '_', like GOGC");
 
   private static final ValueParser<String> ONE_LINE =
       Values.text(Pattern.compile("\\P{Cntrl}+"), "one line of text");
 
-  private final String key;
+  private final Setting<?> setting;
   private final Pattern name;
   private final String nameRule;
 
-  MemberSettings(String key, String name, String nameRule) {
-    this.key = key;
+  MemberSettings(Setting<?> setting, String name, String nameRule) {
+    this.setting = setting;
     this.name = Pattern.compile(name);
     this.nameRule = nameRule;
   }
@@ -36,13 +44,17 @@ enum MemberSettings {
     return Stream.of(values()).filter(map -> overrideKey.startsWith(map.prefix())).findFirst();
   }
 
+  static boolean holds(Setting<?> setting) {
+    return Stream.of(values()).anyMatch(map -> map.setting.equals(setting));
+  }
+
   String prefix() {
-    return "etcd." + key + ".";
+    return setting.key() + ".";
   }
 
   /** Reads all valid values of each name, in the order of the profile. */
   Map<String, List<String>> lists(Section etcd) {
-    Section map = etcd.innerWithAnyKeys(key);
+    Section map = etcd.innerWithAnyKeys(setting);
     Map<String, List<String>> lists = new LinkedHashMap<>();
     for (String entry : map.keys()) {
       if (!name.matcher(entry).matches()) {
@@ -65,7 +77,7 @@ enum MemberSettings {
         .forEach(
             (entry, values) -> {
               if (values.size() > 1) {
-                etcd.innerWithAnyKeys(key)
+                etcd.innerWithAnyKeys(setting)
                     .report(
                         entry,
                         entry

@@ -5,15 +5,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.etcdbench.core.profile.Axis.Located;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.Identifiers;
 import org.etcdbench.core.scenario.Mix;
 import org.etcdbench.core.scenario.Operation;
-import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.scenario.setting.Setting;
+import org.etcdbench.core.scenario.setting.NestedSettings;
 import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.scenario.setting.ValueSize;
 import org.jspecify.annotations.Nullable;
@@ -23,45 +21,38 @@ import org.jspecify.annotations.Nullable;
  *
  * @param calls the calls, with either rates or shares that add up to 100
  */
-record MixLayer(Axis<CallLayer> calls, Axis<String> name, Axis<Boolean> inTxn) {
-  static final Set<Setting<?>> SETTINGS = Set.of(Settings.MIX_NAME, Settings.IN_TXN);
-
+record MixLayer(Axis<CallLayer> calls) {
   private static final double ALL_PCT = 100;
   private static final double ROUNDING_PCT = 0.1;
 
   static MixLayer read(Section section) {
-    section.exclude("operation", "mix");
-    Axis<String> name = section.read(Settings.MIX_NAME);
-    Axis<Boolean> inTxn = section.read(Settings.IN_TXN);
-    if (!section.has("mix")) {
-      return new MixLayer(Axis.absent(), name, inTxn);
+    if (!section.has(NestedSettings.MIX)) {
+      return new MixLayer(Axis.absent());
     }
     List<CallLayer> calls =
-        section.node("mix").orElseThrow() instanceof MapNode
+        section.node(NestedSettings.MIX).orElseThrow() instanceof MapNode
             ? shares(section)
-            : section.maps("mix", Keys.CALL).stream().map(CallLayer::read).toList();
+            : section.maps(NestedSettings.MIX).stream().map(CallLayer::read).toList();
     boolean broken = calls.isEmpty() || calls.stream().anyMatch(CallLayer::broken);
     MixLayer read =
         new MixLayer(
             new Axis<>(
                 true,
                 broken,
-                calls.stream().map(call -> new Located<>(call, call.place())).toList()),
-            name,
-            inTxn);
-    return broken || read.complete(section)
-        ? read
-        : new MixLayer(new Axis<>(true, true, List.of()), name, inTxn);
+                calls.stream().map(call -> new Located<>(call, call.place())).toList()));
+    return broken || read.complete(section) ? read : new MixLayer(Axis.invalid());
   }
 
   /** The short form: {@code mix: { range: 70, put: 30 }}. */
   private static List<CallLayer> shares(Section section) {
     Section shares =
-        section.inner("mix", Operation.ofRequests().stream().map(Operation::label).toList());
+        section.inner(
+            NestedSettings.MIX, Operation.ofRequests().stream().map(Operation::label).toList());
     List<CallLayer> calls = new ArrayList<>();
     for (Operation operation : Operation.ofRequests()) {
-      for (Located<Double> share : shares.single(operation.label(), CallLayer::share).values()) {
-        calls.add(CallLayer.of(new Located<>(operation, share.place()), share));
+      for (Located<Double> share :
+          shares.single(operation.label(), NestedSettings.CALL_SHARE.type().parser()).values()) {
+        calls.add(CallLayer.of(operation, share));
       }
     }
     return calls;
@@ -69,24 +60,30 @@ record MixLayer(Axis<CallLayer> calls, Axis<String> name, Axis<Boolean> inTxn) {
 
   /** Checks that every call has an operation and that shares or rates are consistent. */
   private boolean complete(Section section) {
-    long shared = calls.plain().stream().filter(call -> call.share().given()).count();
-    long rated = calls.plain().stream().filter(call -> call.rate().given()).count();
+    long shared =
+        calls.plain().stream().filter(call -> call.get(NestedSettings.CALL_SHARE).given()).count();
+    long rated =
+        calls.plain().stream().filter(call -> call.get(NestedSettings.CALL_RATE).given()).count();
     int all = calls.values().size();
     for (CallLayer call : calls.plain()) {
-      if (!call.operation().given()) {
+      if (!call.get(NestedSettings.CALL_OPERATION).given()) {
         section.reportAt(call.place(), "mix: each call needs an operation");
         return false;
       }
     }
     if (shared != all && rated != all) {
       section.report(
-          "mix", "mix: either every call must have a share, or every call must have a rate");
+          NestedSettings.MIX,
+          "mix: either every call must have a share, or every call must have a rate");
       return false;
     }
-    double pct = calls.plain().stream().mapToDouble(call -> call.share().only(0.0)).sum();
+    double pct =
+        calls.plain().stream()
+            .mapToDouble(call -> call.get(NestedSettings.CALL_SHARE).only(0.0))
+            .sum();
     if (shared == all && Math.abs(pct - ALL_PCT) > ROUNDING_PCT) {
       section.report(
-          "mix",
+          NestedSettings.MIX,
           "mix: the shares must add up to 100 percent, got: "
               + BigDecimal.valueOf(pct).stripTrailingZeros().toPlainString());
       return false;
@@ -96,12 +93,7 @@ record MixLayer(Axis<CallLayer> calls, Axis<String> name, Axis<Boolean> inTxn) {
 
   /** Returns whether the calls have their own rates, which makes the load open. */
   boolean rated() {
-    return calls.plain().stream().anyMatch(call -> call.rate().given());
-  }
-
-  /** Merges two layers. An entry's mix replaces the top-level mix. */
-  MixLayer over(MixLayer below) {
-    return new MixLayer(calls.over(below.calls), name.over(below.name), inTxn.over(below.inTxn));
+    return calls.plain().stream().anyMatch(call -> call.get(NestedSettings.CALL_RATE).given());
   }
 
   /**
@@ -115,8 +107,8 @@ record MixLayer(Axis<CallLayer> calls, Axis<String> name, Axis<Boolean> inTxn) {
     Map<String, Data> ofKeys = new LinkedHashMap<>();
     List<Call> made = new ArrayList<>();
     for (CallLayer call : calls.plain()) {
-      Operation operation = call.operation().values().get(0).value();
-      String keys = call.keys().given() ? call.keys().only("") : null;
+      Operation operation = call.get(NestedSettings.CALL_OPERATION).first().orElseThrow();
+      String keys = call.get(NestedSettings.CALL_KEYS).first().orElse(null);
       Data own =
           call.existingKeys().given() && keys == null
               ? withoutKeySet(call, data.seed())
@@ -125,28 +117,27 @@ record MixLayer(Axis<CallLayer> calls, Axis<String> name, Axis<Boolean> inTxn) {
           new Call(
               operation,
               operation.hasConsistency()
-                  ? call.consistency()
-                      .over(layer.get(Settings.CONSISTENCY))
-                      .only(Defaults.CONSISTENCY)
+                  ? call.get(NestedSettings.CALL_CONSISTENCY)
+                      .only(layer.value(Settings.CONSISTENCY))
                   : null,
-              limit(call, operation, layer),
+              Combination.limit(
+                      call.get(NestedSettings.CALL_LIMIT).over(layer.get(Settings.LIMIT)),
+                      call.existingKeys(),
+                      operation)
+                  .orElse(null),
               own,
               keys,
-              rated() ? call.rate().values().get(0).value().of(nodes) : call.share().only(0.0),
-              call.phase().given() ? call.phase().only("") : null));
+              rated()
+                  ? call.get(NestedSettings.CALL_RATE).first().orElseThrow().of(nodes)
+                  : call.get(NestedSettings.CALL_SHARE).only(0.0),
+              call.get(NestedSettings.CALL_PHASE).first().orElse(null)));
     }
-    String called = name.given() ? name.only("") : null;
+    String called = layer.first(Settings.MIX_NAME).orElse(null);
     if (layer.get(Settings.NODES).given()) {
       // Only the name distinguishes mixes whose calls do not scale with the node count.
       called = Identifiers.mixWithNodes(called, nodes);
     }
-    return new Mix(made, called, inTxn.only(false));
-  }
-
-  private static @Nullable Integer limit(CallLayer call, Operation operation, Layer layer) {
-    Axis<Integer> limit = call.limit().over(layer.get(Settings.LIMIT));
-    boolean unlimited = call.existingKeys().given() && !limit.given() && !operation.coversAllKeys();
-    return operation.hasLimit() && !unlimited ? limit.only(Scenario.DEFAULT_LIMIT) : null;
+    return new Mix(made, called, layer.value(Settings.IN_TXN));
   }
 
   private static Data withoutKeySet(CallLayer call, long seed) {
@@ -165,7 +156,12 @@ record MixLayer(Axis<CallLayer> calls, Axis<String> name, Axis<Boolean> inTxn) {
   private static Data ofKeySet(
       CallLayer call, @Nullable String keys, Map<String, Data> sets, Data usual, int nodes) {
     Data before = sets.get(String.valueOf(keys));
-    Data own = data(call, before == null ? usual : before, call.operation().plain().get(0), nodes);
+    Data own =
+        data(
+            call,
+            before == null ? usual : before,
+            call.get(NestedSettings.CALL_OPERATION).plain().get(0),
+            nodes);
     if (before != null && !sameKeys(before, own)) {
       throw new IllegalArgumentException(
           "calls that use the same keys"
@@ -186,16 +182,16 @@ record MixLayer(Axis<CallLayer> calls, Axis<String> name, Axis<Boolean> inTxn) {
 
   private static Data data(CallLayer call, Data otherwise, Operation operation, int nodes) {
     long keySpace =
-        call.keySpace().values().stream()
-            .findFirst()
-            .map(space -> Math.max(1, Math.round(space.value().of(nodes))))
+        call.get(NestedSettings.CALL_KEY_SPACE)
+            .first()
+            .map(space -> Math.max(1, Math.round(space.of(nodes))))
             .orElse(otherwise.keySpace());
-    return call.valueSize()
+    return call.get(NestedSettings.CALL_VALUE_SIZE)
         .only(ValueSize.of(otherwise))
         .data(
-            call.keySize().only(otherwise.keySizeBytes()),
+            call.get(NestedSettings.CALL_KEY_SIZE).only(otherwise.keySizeBytes()),
             keySpace,
-            call.keyOrder().only(Defaults.keyOrder(operation)),
+            call.get(NestedSettings.CALL_KEY_ORDER).only(Settings.KEY_ORDER.defaultFor(operation)),
             otherwise.seed());
   }
 }

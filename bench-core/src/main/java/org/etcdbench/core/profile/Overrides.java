@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.etcdbench.core.scenario.setting.NestedSettings;
+import org.etcdbench.core.scenario.setting.Settings;
 
 /** Applies {@code -p} overrides: removes each key everywhere and sets it at the top level. */
 final class Overrides {
@@ -51,10 +53,10 @@ final class Overrides {
           place, "'" + key + "' is specified twice; put multiple values in one option: name=v1,v2");
     } else {
       known.add(new Placed(override, place));
-      displaced.addAll(Keys.displacedBy(key));
-      if (displaced.contains("phases")) {
-        displaced.addAll(List.of("rewatch", "housekeeping"));
-      }
+      displaced.add(key);
+      Settings.overridable().stream()
+          .filter(setting -> setting.key().equals(key))
+          .forEach(setting -> displaced.addAll(setting.displaced()));
     }
   }
 
@@ -72,17 +74,17 @@ final class Overrides {
     if (entry.value() instanceof MapNode map) {
       return stripped(map, entry.key() + ".");
     }
-    if (entry.key().equals("mix")
-        && displaced.contains("phases")
+    if (entry.key().equals(NestedSettings.MIX.key())
+        && displaced.contains(NestedSettings.PHASES.key())
         && entry.value() instanceof ListNode calls) {
       // Removing the phases also removes calls that are limited to a phase.
       return new ListNode(
           calls.place(),
           calls.items().stream()
-              .filter(call -> !(call instanceof MapNode map && map.find("phase").isPresent()))
+              .filter(call -> !(call instanceof MapNode map && map.has(NestedSettings.CALL_PHASE)))
               .toList());
     }
-    if (entry.key().equals("scenarios") && entry.value() instanceof ListNode list) {
+    if (entry.key().equals(Settings.SCENARIOS.key()) && entry.value() instanceof ListNode list) {
       List<Node> items = new ArrayList<>();
       for (Node item : list.items()) {
         items.add(item instanceof MapNode map ? stripped(map, "") : item);

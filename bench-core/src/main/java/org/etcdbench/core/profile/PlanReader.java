@@ -4,9 +4,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.plan.DisturbEvent;
@@ -33,16 +33,15 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ShortestLease;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.WhatIf;
+import org.etcdbench.core.scenario.setting.NestedSettings;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.scenario.setting.Values;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the top level of a profile's tree. */
 final class PlanReader {
-  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]+");
-  private static final Pattern VERSION =
-      Pattern.compile("(?i:latest)|[vV]?\\d+(\\.\\d+){0,2}(-[A-Za-z0-9.]+)?");
-  private static final Pattern ANY = Pattern.compile("(?s).*");
-  private static final Pattern NOT_BLANK = Pattern.compile("\\S.*");
+  /** If JIT compilation has not finished by this time, a longer warm-up will not help. */
+  private static final Duration STEADY_WARMUP_LIMIT = Duration.ofSeconds(20);
 
   private final String file;
   private final Section top;
@@ -59,31 +58,27 @@ final class PlanReader {
   /** Builds the plan, or throws with all problems collected so far. */
   Plan read(String text, List<ProfileOverride> overrides) throws ProfileException {
     String name = name();
-    Axis<Integer> forks = forks();
-    int runs = forks.over(top.single("runs", Bounds.RUNS)).only(Defaults.RUNS);
+    Axis<Integer> forks = top.read(Settings.FORKS);
+    int runs = forks.only(top.value(Settings.RUNS));
     Optional<SizeRuns> sizeRuns = sizeRuns(runs);
-    FreshMembers fresh = freshMembers();
-    long seed = top.single("seed", Values::whole).only(Defaults.SEED);
-    double maxErrorPct =
-        top.single("max-error-pct", Bounds.MAX_ERROR_PCT).only(Defaults.MAX_ERROR_PCT);
-    GeneratorWarmupTime warmup =
-        top.single("generator-warmup", GeneratorWarmupTime::parse)
-            .only(GeneratorWarmupTime.DEFAULT);
-    Duration limit =
-        top.single("iteration-limit", Bounds.ITERATION_LIMIT).only(Defaults.ITERATION_LIMIT);
-    Optional<RunGoal> goal = top.single("max-time", Bounds.MAX_TIME).plain().stream().findFirst();
+    String fresh = top.value(Settings.FRESH_MEMBERS);
+    long seed = top.value(Settings.SEED);
+    double maxErrorPct = top.value(Settings.MAX_ERROR_PCT);
+    Optional<Duration> fixedWarmup = top.value(Settings.GENERATOR_WARMUP);
+    Duration limit = top.value(Settings.ITERATION_LIMIT);
+    Optional<RunGoal> goal = top.read(Settings.MAX_TIME, time -> new RunGoal(null, time)).first();
     StopRules stopRules = stopRules();
-    Axis<CpuShare> cpus = cpus(top);
+    Axis<CpuShare> cpus = top.read(Settings.MEMBER_CPUS);
     PeerDelay delay = delay(top);
     WhatIf whatIf = WhatIfReader.read(top);
     Pairing pairing = pairing(cpus);
-    List<Slo> slo = top.list("slo", PlanReader::slo).plain();
-    List<String> events = top.list("events", PlanReader::event).plain();
-    Section etcd = top.inner("etcd", Keys.ETCD);
+    List<Slo> slo = top.read(Settings.SLO).plain();
+    List<String> events = top.read(Settings.SCRIPT, PlanReader::event).plain();
+    Section etcd = top.inner(NestedSettings.ETCD);
     String version = version(etcd);
-    List<String> args = MemberSettings.withFlags(args(etcd), etcd);
+    List<String> args = MemberSettings.withFlags(etcd.read(NestedSettings.ETCD_ARGS).plain(), etcd);
     Map<String, String> env = MemberSettings.ENV.single(etcd);
-    delay.tooLongFor(args).ifPresent(what -> top.report("peer-delay", what));
+    delay.tooLongFor(args).ifPresent(what -> top.report(Settings.PEER_DELAY, what));
     EtcdSecurity security = security(etcd);
     // Only validates the access settings, so that all problems are reported together.
     AccessReader.read(top);
@@ -102,14 +97,14 @@ final class PlanReader {
         version,
         DatabaseQuota.fit(args, scenarios),
         maxErrorPct,
-        warmup.longest(),
+        fixedWarmup.orElse(STEADY_WARMUP_LIMIT),
         limit,
         security,
         observed.orElseThrow(),
         stopRules,
         new MemberMachine(cpus.only(defaultShare(scenarios, pairing)), delay, pairing, whatIf),
-        fresh,
-        warmup.untilSteady(),
+        FreshMembers.valueOf(fresh.toUpperCase(Locale.ROOT)),
+        fixedWarmup.isEmpty(),
         forks.given(),
         env,
         sizeRuns.orElse(null),
@@ -129,17 +124,11 @@ final class PlanReader {
         name, Secrets.UNKNOWN.hidden(text), given, slo, events, goal, null, null, null, null, null);
   }
 
-  private FreshMembers freshMembers() {
-    return top.single("fresh-members", (key, value) -> FreshMembers.parse(value))
-        .only(FreshMembers.TEST);
-  }
-
   private Optional<SizeRuns> sizeRuns(int runs) {
-    top.exclude("forks", "size-runs");
-    Section counts = top.inner("size-runs", Keys.SIZE_RUNS);
-    Axis<Integer> headline = counts.single("headline", Values::count);
-    Axis<Integer> others = counts.single("others", Values::count);
-    if (!top.has("size-runs") || headline.broken() || others.broken()) {
+    Section counts = top.inner(NestedSettings.SIZE_RUNS);
+    Axis<Integer> headline = counts.read(NestedSettings.SIZE_RUNS_HEADLINE);
+    Axis<Integer> others = counts.read(NestedSettings.SIZE_RUNS_OTHERS);
+    if (!top.has(NestedSettings.SIZE_RUNS) || headline.broken() || others.broken()) {
       return Optional.empty();
     }
     return counts.whole(
@@ -147,36 +136,23 @@ final class PlanReader {
   }
 
   private static String version(Section etcd) {
-    String version =
-        etcd.single(
-                "version",
-                Values.text(VERSION, "a full or partial version, like 3.5 or 3.5.12, or latest"))
-            .only("");
+    String version = etcd.read(NestedSettings.ETCD_VERSION).only("");
     return version.equalsIgnoreCase("latest") ? "latest" : version.replaceFirst("^[vV]", "");
   }
 
   private Optional<ObserveSettings> observed() {
-    Section observe = top.inner("observe", Keys.OBSERVE);
-    boolean metrics = observe.single("metrics", Values::onOff).only(true);
-    List<String> metricsUrls =
-        observe.list("metrics-urls", Values.text(NOT_BLANK, "a URL, or member=URL")).plain();
+    Section observe = top.inner(NestedSettings.OBSERVE);
+    boolean metrics = observe.value(NestedSettings.OBSERVE_METRICS);
+    List<String> metricsUrls = observe.read(NestedSettings.OBSERVE_METRICS_URLS).plain();
     return observe.whole(() -> new ObserveSettings(metrics, metricsUrls));
   }
 
-  /** Reads {@code forks}, the alternative to {@code runs} with one process per run. */
-  private Axis<Integer> forks() {
-    top.exclude("runs", "forks");
-    top.exclude("max-time", "forks");
-    return top.single("forks", Bounds.RUNS);
-  }
-
   private Pairing pairing(Axis<CpuShare> cpus) {
-    Pairing pairing =
-        top.single("pairing", (key, value) -> Pairing.parse(value)).only(Pairing.SIMULTANEOUS);
+    Pairing pairing = top.value(Settings.PAIRING);
     if (pairing == Pairing.SIDE_BY_SIDE
         && cpus.only(CpuShare.Rule.SHARED) != CpuShare.Rule.SHARED) {
       top.report(
-          "member-cpus",
+          Settings.MEMBER_CPUS,
           "pairing: side-by-side assigns the CPUs itself; remove member-cpus, or set pairing: alternating");
     }
     return pairing;
@@ -187,34 +163,21 @@ final class PlanReader {
     long sizes = scenarios.stream().map(Scenario::members).distinct().count();
     return sizes > 1 && pairing != Pairing.SIDE_BY_SIDE
         ? CpuShare.Rule.EQUAL
-        : CpuShare.Rule.SHARED;
-  }
-
-  /** Reads the CPU share of managed members. */
-  static Axis<CpuShare> cpus(Section top) {
-    return top.single("member-cpus", (name, value) -> CpuShare.parse(value));
+        : Settings.MEMBER_CPUS.defaultValue();
   }
 
   /** Reads the simulated network delay between managed members. */
   static PeerDelay delay(Section top) {
-    Duration roundTrip = top.single("peer-delay", PlanReader::delay).only(Duration.ZERO);
-    Duration jitter = top.single("peer-jitter", PlanReader::delay).only(Duration.ZERO);
+    Duration roundTrip = top.value(Settings.PEER_DELAY);
+    Duration jitter = top.value(Settings.PEER_JITTER);
     return top.whole(() -> new PeerDelay(roundTrip, jitter)).orElse(PeerDelay.NONE);
-  }
-
-  private static Duration delay(String name, String text) {
-    try {
-      return PeerDelay.parseTime(text);
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
-    }
   }
 
   /** Validates each stop rule at its own location, then the rules in combination. */
   private StopRules stopRules() {
     Axis<String> given =
         top.axis(
-            "stop-if",
+            Settings.STOP_IF.name(),
             (name, text) -> {
               var unused = StopRules.parse(List.of(text));
               return text;
@@ -224,32 +187,14 @@ final class PlanReader {
         : StopRules.DEFAULT;
   }
 
-  private static String event(String name, String text) {
-    try {
-      return DisturbEvent.parse(text).text();
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
-    }
-  }
-
-  private static Slo slo(String name, String text) {
-    try {
-      return Slo.parse(text);
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
-    }
-  }
-
-  /** Reads the extra etcd arguments for managed members. */
-  static List<String> args(Section etcd) {
-    return etcd.list("args", Values.text(NOT_BLANK, "an etcd argument")).plain();
+  private static String event(String text) {
+    return Values.named(DisturbEvent::parse).parse(Settings.SCRIPT.key(), text).text();
   }
 
   /** Reads the TLS and authentication settings for managed members. */
   static EtcdSecurity security(Section etcd) {
     return new EtcdSecurity(
-        etcd.single("tls", Values::flag).only(false),
-        etcd.single("auth", Values::flag).only(false));
+        etcd.value(NestedSettings.ETCD_TLS), etcd.value(NestedSettings.ETCD_AUTH));
   }
 
   /** Rejects timed iterations that the iteration limit would always cut short. */
@@ -311,15 +256,15 @@ final class PlanReader {
 
   private String name() {
     String own = fileName();
-    if (!top.has("name") && !NAME.matcher(own).matches()) {
+    if (!top.has(Settings.NAME) && !Settings.PROFILE_NAME.matcher(own).matches()) {
       problems.add(
           SourceLocation.of(file),
           "the file name '"
               + own
               + "' is not a valid result name (use only letters, digits, '_' and '-'); set name: in the profile");
     }
-    top.single("description", Values.text(ANY, "text"));
-    return top.single("name", Values.text(NAME, "letters, digits, '_' and '-'")).only(own);
+    top.read(Settings.DESCRIPTION);
+    return top.read(Settings.NAME).only(own);
   }
 
   /** Returns the base name, with dashes for whitespace, which result names cannot contain. */

@@ -3,6 +3,7 @@ package org.etcdbench.core.profile;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.etcdbench.core.scenario.setting.Setting;
 
 /**
  * A command-line override of a profile setting: {@code -p name=value,value}.
@@ -19,6 +20,16 @@ public record ProfileOverride(String key, List<String> values, String source) {
     if (values.isEmpty()) {
       throw new IllegalArgumentException("-p " + source + ": at least one value is required");
     }
+  }
+
+  /** Returns the override that sets one value. */
+  public static <T> ProfileOverride of(Setting<T> setting, T value) {
+    return of(setting.key(), List.of(setting.type().format().apply(value)));
+  }
+
+  /** Returns the override with values as a user has spelled them, which may be invalid. */
+  public static ProfileOverride of(String key, List<String> values) {
+    return new ProfileOverride(key, values, key + "=" + String.join(",", values));
   }
 
   /**

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,9 @@ import org.etcdbench.core.access.AccessSettings;
 import org.etcdbench.core.plan.EtcdSecurity;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.scenario.CpuShare;
+import org.etcdbench.core.scenario.setting.NestedSettings;
+import org.etcdbench.core.scenario.setting.Setting;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.scenario.setting.StatedValue;
 import org.etcdbench.core.text.NoTextException;
 import org.etcdbench.core.text.TextFile;
@@ -58,9 +62,13 @@ public final class Profiles {
     MapNode changed = Overrides.apply(tree, overrides, problems);
     Section top = Section.of(changed, Keys.TOP, problems);
     AccessSettings settings = AccessReader.read(top);
-    rejectEtcdSettings(top, file, problems);
-    rejectLimitsAndDelays(top, file, problems);
-    rejectDatabaseSize(top, file, problems);
+    SourceLocation whole = SourceLocation.of(file);
+    rejectEtcdSettings(top, whole, problems);
+    rejectLimitsAndDelays(top, whole, problems);
+    if (changed.has(Settings.DB_SIZE)
+        || changed.maps(Settings.SCENARIOS).anyMatch(map -> map.has(Settings.DB_SIZE))) {
+      problems.add(whole, onlyManaged(Settings.DB_SIZE.key()) + ", or remove --endpoints");
+    }
     problems.throwIfAny();
     return settings;
   }
@@ -75,10 +83,13 @@ public final class Profiles {
     try {
       MapNode tree = YamlTree.parse(file.toString(), text(file), new Problems());
       return tree
-          .find("etcd")
-          .map(MapNode.Entry::value)
-          .flatMap(etcd -> etcd instanceof MapNode map ? map.find("version") : Optional.empty())
-          .map(version -> version.value() instanceof ListNode list ? list.items() : List.<Node>of())
+          .value(NestedSettings.ETCD)
+          .flatMap(
+              etcd ->
+                  etcd instanceof MapNode map
+                      ? map.value(NestedSettings.ETCD_VERSION)
+                      : Optional.empty())
+          .map(version -> version instanceof ListNode list ? list.items() : List.<Node>of())
           .orElse(List.of())
           .stream()
           .filter(ScalarNode.class::isInstance)
@@ -104,8 +115,8 @@ public final class Profiles {
             overrides.stream().filter(one -> MemberSettings.of(one.key()).isPresent()).toList(),
             problems);
     Map<String, List<String>> lists = new LinkedHashMap<>();
-    if (tree.find("etcd").map(MapNode.Entry::value).orElse(null) instanceof MapNode) {
-      Section etcd = Section.withAnyKeys(tree, problems).innerWithAnyKeys("etcd");
+    if (tree.value(NestedSettings.ETCD).orElse(null) instanceof MapNode) {
+      Section etcd = Section.of(tree, tree.keys(), problems).innerWithAnyKeys(NestedSettings.ETCD);
       for (MemberSettings map : MemberSettings.values()) {
         map.lists(etcd).forEach((name, values) -> lists.put(map.prefix() + name, values));
       }
@@ -129,61 +140,48 @@ public final class Profiles {
   }
 
   /** Rejects etcd arguments and security settings, which an existing cluster would ignore. */
-  private static void rejectEtcdSettings(Section top, String file, Problems problems) {
-    Section etcd = top.inner("etcd", Keys.ETCD);
+  private static void rejectEtcdSettings(Section top, SourceLocation file, Problems problems) {
+    Section etcd = top.inner(NestedSettings.ETCD);
     EtcdSecurity security = PlanReader.security(etcd);
-    if (!PlanReader.args(etcd).isEmpty()) {
-      problems.add(
-          SourceLocation.of(file),
-          "etcd.args applies only to managed members, not to an existing cluster; remove it");
+    if (!etcd.read(NestedSettings.ETCD_ARGS).values().isEmpty()) {
+      problems.add(file, onlyManaged(NestedSettings.ETCD_ARGS.key()));
     }
-    for (String key : List.of("flags", "env")) {
-      etcd.report(
-          key, key + " applies only to managed members, not to an existing cluster; remove it");
+    for (Setting<?> map : List.of(NestedSettings.ETCD_FLAGS, NestedSettings.ETCD_ENV)) {
+      etcd.report(map, onlyManaged(map.name()));
     }
     if (security.tls()) {
       problems.add(
-          SourceLocation.of(file),
-          "etcd.tls applies only to managed members, not to an existing cluster; remove it or use -p etcd.tls=false, and specify the certificates with access: or --cacert, --cert"
-              + " and --key");
+          file,
+          onlyManagedUnless(NestedSettings.ETCD_TLS, false)
+              + ", and specify the certificates with access: or --cacert, --cert and --key");
     }
     if (security.auth()) {
       problems.add(
-          SourceLocation.of(file),
-          "etcd.auth applies only to managed members, not to an existing cluster; remove it or use -p etcd.auth=false, and specify the user with access: or --user and"
-              + " --password-file");
-    }
-  }
-
-  private static void rejectDatabaseSize(Section top, String file, Problems problems) {
-    boolean inScenario =
-        top.node("scenarios").orElse(null) instanceof ListNode list
-            && list.items().stream()
-                .anyMatch(item -> item instanceof MapNode map && map.find("db-size").isPresent());
-    if (top.has("db-size") || inScenario) {
-      problems.add(
-          SourceLocation.of(file),
-          "db-size applies only to managed members, not to an existing cluster; remove it, or remove --endpoints");
+          file,
+          onlyManagedUnless(NestedSettings.ETCD_AUTH, false)
+              + ", and specify the user with access: or --user and --password-file");
     }
   }
 
   /** Rejects CPU limits and delays, which cannot be applied to an existing cluster. */
-  private static void rejectLimitsAndDelays(Section top, String file, Problems problems) {
-    if (PlanReader.cpus(top).only(CpuShare.Rule.SHARED) instanceof CpuShare.Cpus) {
-      problems.add(
-          SourceLocation.of(file),
-          "member-cpus applies only to managed members, not to an existing cluster; remove it or use"
-              + " -p member-cpus=shared");
+  private static void rejectLimitsAndDelays(Section top, SourceLocation file, Problems problems) {
+    if (top.value(Settings.MEMBER_CPUS) instanceof CpuShare.Cpus) {
+      problems.add(file, onlyManagedUnless(Settings.MEMBER_CPUS, CpuShare.Rule.SHARED));
     }
-    WhatIfReader.read(top)
-        .refusalElsewhere()
-        .ifPresent(refusal -> problems.add(SourceLocation.of(file), refusal));
+    WhatIfReader.read(top).refusalElsewhere().ifPresent(refusal -> problems.add(file, refusal));
     if (!PlanReader.delay(top).none()) {
-      problems.add(
-          SourceLocation.of(file),
-          "peer-delay applies only to managed members, not to an existing cluster; remove it or use"
-              + " -p peer-delay=0ms");
+      problems.add(file, onlyManagedUnless(Settings.PEER_DELAY, Duration.ZERO));
     }
+  }
+
+  private static String onlyManaged(String key) {
+    return key + " applies only to managed members, not to an existing cluster; remove it";
+  }
+
+  private static <T> String onlyManagedUnless(Setting<T> setting, T harmless) {
+    return onlyManaged(setting.key())
+        + " or use -p "
+        + ProfileOverride.of(setting, harmless).source();
   }
 
   /** Reads the text of a profile. */

@@ -62,12 +62,12 @@ final class ScenarioEntries {
     for (Axis.Located<Arrival> unused : base.arrival().values()) {
       problems.add(
           unused.place(),
-          ConflictChecker.requiresOpenLoad("arrival") + ", and this profile has none");
+          ConflictChecker.requiresOpenLoad(Settings.ARRIVAL) + ", and this profile has none");
     }
   }
 
   private static List<Node> items(Section top, Problems problems) {
-    Optional<Node> node = top.node("scenarios");
+    Optional<Node> node = top.node(Settings.SCENARIOS);
     if (node.isEmpty()) {
       problems.add(top.place(), "scenarios is missing; add a list with at least one scenario");
       return List.of();
@@ -178,7 +178,7 @@ final class ScenarioEntries {
           entry
               .layer()
               .get(Settings.TTL)
-              .orDefault(Scenario.defaultTtl(operation))
+              .orDefault(Settings.TTL.defaultFor(operation))
               .values()
               .stream()
               .filter(ttl -> ttl.value().compareTo(shortest) < 0)

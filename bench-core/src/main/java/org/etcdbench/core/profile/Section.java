@@ -4,6 +4,7 @@ import com.google.common.base.Splitter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.etcdbench.core.scenario.setting.Setting;
@@ -17,84 +18,90 @@ final class Section {
 
   private final String prefix;
   private final MapNode map;
+  private final List<String> allowed;
   private final Problems problems;
 
-  private Section(String prefix, MapNode map, Problems problems) {
+  /** Reports any key that is not allowed. */
+  private Section(String prefix, MapNode map, List<String> allowed, Problems problems) {
     this.prefix = prefix;
     this.map = map;
+    this.allowed = allowed;
     this.problems = problems;
-  }
-
-  /** Creates a section and reports any key that is not allowed. */
-  static Section of(MapNode map, List<String> allowed, Problems problems) {
-    return withAnyKeys(map, problems).allow(allowed);
-  }
-
-  static Section withAnyKeys(MapNode map, Problems problems) {
-    return new Section("", map, problems);
-  }
-
-  /** Returns the nested section under a key, or an empty section if the key is absent. */
-  Section inner(String key, List<String> allowed) {
-    String example = allowed.contains("time") ? "{time: 1s}" : "{" + allowed.get(0) + ": ...}";
-    return nested(key, example).allow(allowed);
-  }
-
-  /** Like {@link #inner}, for a map whose keys the user chooses. */
-  Section innerWithAnyKeys(String key) {
-    return nested(key, "{NAME: VALUE}");
-  }
-
-  private Section nested(String key, String example) {
-    Node value = node(key).orElseGet(() -> (Node) new MapNode(map.place(), List.of()));
-    if (value instanceof MapNode found) {
-      return new Section(prefix + key + ".", found, problems);
-    }
-    problems.add(
-        value.place(),
-        prefix
-            + key
-            + " must be a map, got: "
-            + value.kind()
-            + "; write it like "
-            + key
-            + ": "
-            + example);
-    return new Section(prefix + key + ".", new MapNode(value.place(), List.of()), problems);
-  }
-
-  private Section allow(List<String> allowed) {
     for (MapNode.Entry entry : map.entries()) {
       if (!allowed.contains(entry.key())) {
         problems.add(entry.place(), UnknownKeys.inFile(entry.key(), allowed));
       }
     }
-    return this;
+  }
+
+  /** Creates a section and reports any key that is not allowed. */
+  static Section of(MapNode map, List<String> allowed, Problems problems) {
+    return new Section("", map, allowed, problems);
+  }
+
+  /** Returns a setting's map, or an empty section if the key is absent. */
+  Section inner(Setting<?> setting) {
+    return inner(setting, Keys.names(setting.entries()));
+  }
+
+  /** Like {@link #inner(Setting)}, for a map whose keys are not the declared entries. */
+  Section inner(Setting<?> setting, List<String> keys) {
+    String example = keys.contains("time") ? "{time: 1s}" : "{" + keys.get(0) + ": ...}";
+    return new Section(prefix + setting.name() + ".", nested(setting, example), keys, problems);
+  }
+
+  /** Like {@link #inner(Setting)}, for a map whose keys the user chooses. */
+  Section innerWithAnyKeys(Setting<?> setting) {
+    MapNode found = nested(setting, "{NAME: VALUE}");
+    return new Section(prefix + setting.name() + ".", found, found.keys(), problems);
+  }
+
+  private MapNode nested(Setting<?> setting, String example) {
+    Node value = node(setting).orElseGet(() -> (Node) new MapNode(map.place(), List.of()));
+    if (value instanceof MapNode found) {
+      return found;
+    }
+    problems.add(
+        value.place(),
+        "%s must be a map, got: %s; write it like %s: %s"
+            .formatted(prefix + setting.name(), value.kind(), setting.name(), example));
+    return new MapNode(value.place(), List.of());
   }
 
   SourceLocation place() {
     return map.place();
   }
 
-  Optional<Node> node(String key) {
+  Optional<Node> node(Setting<?> setting) {
+    return map.value(setting);
+  }
+
+  private Optional<Node> node(String key) {
     return map.find(key).map(MapNode.Entry::value);
   }
 
   List<String> keys() {
-    return map.entries().stream().map(MapNode.Entry::key).toList();
+    return map.keys();
   }
 
-  boolean has(String key) {
-    return map.find(key).isPresent();
+  boolean has(Setting<?> setting) {
+    return map.has(setting);
   }
 
-  /** Reports a problem at the later key if both keys are present. */
-  void exclude(String one, String other) {
-    if (has(one) && has(other)) {
-      SourceLocation place = map.find(one).orElseThrow().place();
-      problems.add(
-          place.orLater(map.find(other).orElseThrow().place()),
-          prefix + one + " and " + prefix + other + " are mutually exclusive; remove one");
+  /** Reports each key that the setting excludes, at the later of the two. */
+  private void reportExcluded(Setting<?> setting) {
+    for (String other : setting.excluded()) {
+      List<MapNode.Entry> both =
+          allowed.stream()
+              .filter(key -> key.equals(setting.name()) || key.equals(other))
+              .flatMap(key -> map.find(key).stream())
+              .toList();
+      if (both.size() == 2) {
+        problems.add(
+            both.get(0).place().orLater(both.get(1).place()),
+            "%s and %s are mutually exclusive; remove one"
+                .formatted(prefix + both.get(0).key(), prefix + both.get(1).key()));
+      }
     }
   }
 
@@ -103,12 +110,21 @@ final class Section {
     map.find(key).ifPresent(entry -> problems.add(entry.place(), prefix + what));
   }
 
+  void report(Setting<?> setting, String what) {
+    report(setting.name(), what);
+  }
+
+  void reportWhole(String what) {
+    problems.add(place(), what);
+  }
+
   void reportAt(SourceLocation place, String what) {
     problems.add(place, prefix + what);
   }
 
   /** Reads a list of maps, reporting any other value as a problem. */
-  List<Section> maps(String key, List<String> allowed) {
+  List<Section> maps(Setting<?> setting) {
+    String key = setting.name();
     Optional<Node> node = node(key);
     if (node.isEmpty()) {
       return List.of();
@@ -120,7 +136,7 @@ final class Section {
     List<Section> maps = new ArrayList<>();
     for (Node item : list.items()) {
       if (item instanceof MapNode found) {
-        maps.add(new Section(prefix + key + ".", found, problems).allow(allowed));
+        maps.add(new Section(prefix + key + ".", found, Keys.names(setting.entries()), problems));
       } else {
         problems.add(item.place(), prefix + key + " must contain only maps, got: " + item.kind());
       }
@@ -133,27 +149,43 @@ final class Section {
     try {
       return Optional.of(parser.get());
     } catch (IllegalArgumentException e) {
-      problems.add(place(), String.valueOf(e.getMessage()));
+      reportWhole(String.valueOf(e.getMessage()));
       return Optional.empty();
     }
   }
 
   /** Reads a setting's value, or its list of values if it accepts one. */
   <T> Axis<T> read(Setting<T> setting) {
-    return setting.acceptsList() ? axis(setting.key(), setting.parser()) : single(setting);
+    return read(setting, value -> value);
+  }
+
+  /** Also converts each value, reporting a failure at the value's location. */
+  <T, R> Axis<R> read(Setting<T> setting, Function<T, R> conversion) {
+    reportExcluded(setting);
+    ValueParser<R> parser =
+        (name, text) -> conversion.apply(setting.type().parser().parse(name, text));
+    if (setting.acceptsList()) {
+      return axis(setting.name(), parser);
+    }
+    return setting.isList() ? list(setting.name(), parser) : single(setting.name(), parser);
+  }
+
+  /** Reads a setting's single value, or its default if it is absent or invalid. */
+  <T> T value(Setting<T> setting) {
+    return read(setting).only(setting.defaultValue());
   }
 
   /** Reads a single value or a non-empty list. */
   <T> Axis<T> axis(String key, ValueParser<T> parser) {
     if (node(key).orElse(null) instanceof ListNode list && list.items().isEmpty()) {
       problems.add(list.place(), prefix + key + " must have at least one value, got: []");
-      return new Axis<>(true, true, List.of());
+      return Axis.invalid();
     }
     return list(key, parser);
   }
 
   /** Reads a single value or a possibly empty list. */
-  <T> Axis<T> list(String key, ValueParser<T> parser) {
+  private <T> Axis<T> list(String key, ValueParser<T> parser) {
     Optional<Node> node = node(key);
     if (node.isEmpty()) {
       return Axis.absent();
@@ -191,10 +223,6 @@ final class Section {
     return list.contains(",")
         ? Splitter.on(',').trimResults().omitEmptyStrings().splitToList(list)
         : List.of();
-  }
-
-  <T> Axis<T> single(Setting<T> setting) {
-    return single(setting.key(), setting.parser());
   }
 
   /** Reads exactly one value. */

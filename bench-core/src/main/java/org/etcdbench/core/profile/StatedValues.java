@@ -2,6 +2,7 @@ package org.etcdbench.core.profile;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.etcdbench.core.scenario.setting.NestedSettings;
 import org.etcdbench.core.scenario.setting.Setting;
 import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.scenario.setting.StatedValue;
@@ -17,13 +18,13 @@ final class StatedValues {
 
   static List<StatedValue> in(MapNode top) {
     Stream<StatedValue> ofScenarios =
-        maps(top, "scenarios").flatMap(scenario -> in(scenario, Origin.SCENARIO));
+        top.maps(Settings.SCENARIOS).flatMap(scenario -> in(scenario, Origin.SCENARIO));
     return Stream.concat(in(top, Origin.TOP_LEVEL), ofScenarios).distinct().toList();
   }
 
   private static Stream<StatedValue> in(MapNode map, Origin origin) {
     Stream<StatedValue> ofCalls =
-        maps(map, "mix")
+        map.maps(NestedSettings.MIX)
             .flatMap(call -> own(call, Origin.SCENARIO))
             .filter(value -> OPTIONAL_IN_CALLS.contains(value.setting()));
     return Stream.concat(own(map, origin), ofCalls);
@@ -59,11 +60,5 @@ final class StatedValues {
 
   private static Origin from(Node value, Origin ofMap) {
     return value.place().overrides() ? Origin.OVERRIDE : ofMap;
-  }
-
-  private static Stream<MapNode> maps(MapNode parent, String key) {
-    return parent.find(key).map(MapNode.Entry::value).orElse(null) instanceof ListNode list
-        ? list.items().stream().filter(MapNode.class::isInstance).map(MapNode.class::cast)
-        : Stream.empty();
   }
 }

@@ -16,12 +16,12 @@ final class StmLayer {
   private StmLayer() {}
 
   static Stm settings(Layer layer) {
-    int reads = layer.get(Settings.STM_KEYS).only(Stm.DEFAULT.keys());
+    int reads = layer.value(Settings.STM_KEYS);
     return new Stm(
         reads,
         layer.get(Settings.STM_WRITES).only(reads),
-        layer.get(Settings.STM_ISOLATION).only(Stm.DEFAULT.isolation()),
-        layer.get(Settings.STM_LOCKER).only(Stm.DEFAULT.locker()));
+        layer.value(Settings.STM_ISOLATION),
+        layer.value(Settings.STM_LOCKER));
   }
 
   /** Returns an error message if the scenario's driver cannot send its transactions. */

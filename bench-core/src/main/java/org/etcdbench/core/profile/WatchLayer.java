@@ -1,6 +1,5 @@
 package org.etcdbench.core.profile;
 
-import java.util.Objects;
 import java.util.Optional;
 import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.DriverKind;
@@ -19,7 +18,7 @@ final class WatchLayer {
   private WatchLayer() {}
 
   static boolean serverPerMember(Layer layer) {
-    return layer.first(Settings.API_SERVERS).filter(count -> count.fixed() == null).isPresent();
+    return layer.first(Settings.API_SERVERS).filter(Optional::isEmpty).isPresent();
   }
 
   /**
@@ -34,21 +33,27 @@ final class WatchLayer {
             .first(Settings.API_SERVERS)
             .filter(count -> asked == Operation.MIX)
             .map(
-                count ->
+                fixed ->
                     new ApiServers(
-                        Objects.requireNonNullElse(count.fixed(), voters),
+                        fixed.orElse(voters),
                         nodes,
                         layer.first(Settings.HOUSEKEEPING).orElse(null),
-                        count.fixed() == null ? true : null));
+                        fixed.isEmpty() ? true : null));
     return layer
         .first(Settings.WATCHERS)
         .or(() -> servers.map(ApiServers::count))
-        .or(() -> asked == Operation.WATCH ? Optional.of(Defaults.WATCHERS) : Optional.empty())
+        .or(
+            () ->
+                asked == Operation.WATCH
+                    ? Optional.of(Settings.WATCHERS.defaultFor(asked))
+                    : Optional.empty())
         .map(
             count ->
                 new Watching(
                     count,
-                    layer.get(Settings.PREV_KV).only(servers.isPresent()),
+                    layer
+                        .get(Settings.PREV_KV)
+                        .only(servers.isPresent() || Settings.PREV_KV.defaultValue()),
                     layer.first(Settings.REWATCH).orElse(null),
                     null,
                     servers.orElse(null),
@@ -58,7 +63,7 @@ final class WatchLayer {
   private static Optional<KeyWatches> keyWatches(Layer layer) {
     return layer
         .first(Settings.WATCH_KEYS)
-        .map(keys -> new KeyWatches(keys, layer.get(Settings.WATCH_STREAMS).only(1)));
+        .map(keys -> new KeyWatches(keys, layer.value(Settings.WATCH_STREAMS)));
   }
 
   /** Returns an error message if the API server settings are missing or invalid. */

@@ -1,44 +1,29 @@
 package org.etcdbench.core.profile;
 
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Locale;
 import org.etcdbench.core.scenario.MemberDelays;
 import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.WhatIf;
-import org.etcdbench.core.scenario.setting.Values;
+import org.etcdbench.core.scenario.setting.Settings;
 
 /** Reads the keys that make local members unequal. */
 final class WhatIfReader {
-  private static final Pattern LEADER = Pattern.compile("(?i)any|m[1-9]");
-
   private WhatIfReader() {}
 
   static WhatIf read(Section top) {
-    MemberDelays distance = delays(top, "distance");
+    MemberDelays distance = new MemberDelays(top.read(Settings.DISTANCE).plain());
     if (!distance.none() && distance.entries().stream().anyMatch(MemberDelays.Entry::forAll)) {
       top.report(
-          "distance",
+          Settings.DISTANCE,
           "distance must name members, as in m4-m7=20ms; to separate all members, use peer-delay");
     }
-    String leader =
-        Values.keyword(
-            top.single("leader", Values.text(LEADER, "a member such as m1, or any")).only("any"));
-    return new WhatIf(delays(top, "sync-delay"), distance, leader.equals("any") ? null : leader);
-  }
-
-  private static MemberDelays delays(Section top, String key) {
-    return new MemberDelays(
-        top.list(
-                key,
-                (name, text) -> {
-                  try {
-                    return MemberDelays.Entry.parse(text);
-                  } catch (IllegalArgumentException e) {
-                    throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
-                  }
-                })
-            .plain());
+    String leader = top.value(Settings.LEADER).toLowerCase(Locale.ROOT);
+    return new WhatIf(
+        new MemberDelays(top.read(Settings.SYNC_DELAY).plain()),
+        distance,
+        leader.equals("any") ? null : leader);
   }
 
   /** Checks the keys against the tests and the members' election timeout. */
@@ -52,7 +37,7 @@ final class WhatIfReader {
     String leader = whatIf.leader();
     if (leader != null && Integer.parseInt(leader.substring(1)) > smallest) {
       top.report(
-          "leader",
+          Settings.LEADER,
           "leader must be a member of every cluster size, but the smallest has "
               + smallest
               + ", got: "
@@ -61,7 +46,7 @@ final class WhatIfReader {
     if (!whatIf.distance().none()) {
       new PeerDelay(delay.roundTrip().plus(whatIf.distance().longest()), delay.jitter())
           .tooLongFor(etcdArgs)
-          .ifPresent(problem -> top.report("distance", "distance + " + problem));
+          .ifPresent(problem -> top.report(Settings.DISTANCE, "distance + " + problem));
     }
   }
 }

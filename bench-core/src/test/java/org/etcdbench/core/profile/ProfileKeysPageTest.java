@@ -2,37 +2,32 @@ package org.etcdbench.core.profile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.cluster.binary.EtcdBinaries;
 import org.etcdbench.core.access.Tls;
 import org.etcdbench.core.plan.Plan;
+import org.etcdbench.core.scenario.setting.NestedSettings;
+import org.etcdbench.core.scenario.setting.Setting;
+import org.etcdbench.core.scenario.setting.Setting.Scope;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Renders the profile key reference from the schema, and checks the documented defaults against the
- * code. Each description in the schema ends with "Default: ...", which becomes a separate column.
- * Run with {@code -Dgolden.write} to update the page.
+ * Renders the profile key reference from the declarations of the settings, and checks that the
+ * reader applies the documented defaults. Run with {@code -Dgolden.write} to update the page.
  */
 class ProfileKeysPageTest {
   static final Path PAGE = Path.of("../docs/reference/profile-keys.md");
-
-  private static final Path SCHEMA = Path.of("../docs/profile.schema.json");
-  private static final String SCENARIO = "/definitions/scenario";
-  private static final Pattern DESCRIPTION = Pattern.compile("(.+) Default: (.+)\\.");
 
   /** A default that is a value, optionally followed by the cases in which it differs. */
   private static final Pattern LITERAL = Pattern.compile("`([^`]+)`(, or .*)?");
@@ -70,7 +65,7 @@ class ProfileKeysPageTest {
 
   private static final String TEMPLATE =
       """
-      <!-- Generated from docs/profile.schema.json. Do not edit. To update, run: mvn test -pl bench-core -am -Dtest=ProfileKeysPageTest -Dsurefire.failIfNoSpecifiedTests=false -Dgolden.write -->
+      <!-- Generated from Settings.java. Do not edit. To update, run: mvn test -pl bench-core -am -Dtest='ProfileSchemaTest,ProfileKeysPageTest' -Dsurefire.failIfNoSpecifiedTests=false -Dgolden.write -->
 
       # Profile keys
 
@@ -144,18 +139,13 @@ class ProfileKeysPageTest {
   }
 
   @Test
-  void pageMatchesTheSchema() throws IOException {
+  void pageMatchesTheDeclarations() throws IOException {
     List<List<Key>> tables = new ArrayList<>(profileKeys());
-    tables.add(keys("/definitions/call", ""));
-    tables.add(keys("/definitions/phase", ""));
-    String page = TEMPLATE.formatted(tables.stream().map(ProfileKeysPageTest::table).toArray());
-    if (System.getProperty("golden.write") != null) {
-      Files.writeString(PAGE, page);
-    }
+    tables.add(keys(NestedSettings.MIX.entries(), Setting::name));
+    tables.add(keys(NestedSettings.PHASES.entries(), Setting::name));
 
-    assertThat(Files.readString(PAGE))
-        .as("%s is out of date; run this test with -Dgolden.write", PAGE)
-        .isEqualToNormalizingNewlines(page);
+    SettingDocs.assertCurrent(
+        PAGE, TEMPLATE.formatted(tables.stream().map(ProfileKeysPageTest::table).toArray()));
   }
 
   @ParameterizedTest
@@ -181,14 +171,14 @@ class ProfileKeysPageTest {
   }
 
   @Test
-  void defaultsOutsideThePlanMatchTheCode() throws IOException {
+  void defaultsOutsideThePlanMatchTheCode() {
     assertThat(defaultOf("etcd.version")).isEqualTo(EtcdBinaries.DEFAULT_VERSION);
     assertThat(defaultOf("access.insecure-skip-tls-verify"))
         .isEqualTo(String.valueOf(Tls.DEFAULT.skipVerify()));
   }
 
   @Test
-  void defaultNodesMatchTheCode() throws IOException, ProfileException {
+  void defaultNodesMatchTheCode() throws ProfileException {
     String profile = "scenarios: [{mix: [{operation: put, rate: 5/node}]}]";
     Plan explicit = TestProfiles.plan(profile, "nodes=" + defaultOf("nodes"));
 
@@ -196,14 +186,14 @@ class ProfileKeysPageTest {
         .isEqualTo(TestProfiles.plan(profile).scenarios().get(0).load());
   }
 
-  private static Stream<Key> literalDefaults() throws IOException {
+  private static Stream<Key> literalDefaults() {
     return profileKeys().stream()
         .flatMap(List::stream)
         .filter(key -> LITERAL.matcher(key.byDefault()).matches())
         .filter(key -> !CHECKED_SEPARATELY.contains(key.name()));
   }
 
-  private static String defaultOf(String name) throws IOException {
+  private static String defaultOf(String name) {
     return profileKeys().stream()
         .flatMap(List::stream)
         .filter(key -> key.name().equals(name))
@@ -217,35 +207,24 @@ class ProfileKeysPageTest {
   }
 
   /** The tables of all keys except those of mix calls and phases, in page order. */
-  private static List<List<Key>> profileKeys() throws IOException {
-    return List.of(
-        keys("", ""),
-        keys(SCENARIO, ""),
-        keys("/properties/etcd", "etcd."),
-        keys("/properties/access", "access."),
-        keys("/properties/observe", "observe."),
-        keys("/properties/size-runs", "size-runs."),
-        keys(SCENARIO + "/properties/warmup", "warmup."),
-        keys(SCENARIO + "/properties/measurement", "measurement."));
-  }
-
-  /** The keys of one map. The top level repeats the scenario keys as references; skips those. */
-  private static List<Key> keys(String pointer, String prefix) throws IOException {
-    JsonNode properties = new ObjectMapper().readTree(SCHEMA.toFile()).at(pointer + "/properties");
-    List<String> names = new ArrayList<>();
-    properties.fieldNames().forEachRemaining(names::add);
-    return names.stream()
-        .filter(name -> !properties.path(name).has("$ref"))
-        .map(name -> key(prefix + name, properties.path(name).path("description").asText()))
+  private static List<List<Key>> profileKeys() {
+    return Stream.of(
+            SettingDocs.in(Scope.PROFILE),
+            SettingDocs.in(Scope.SCENARIO),
+            NestedSettings.ETCD.entries(),
+            NestedSettings.ACCESS.entries(),
+            NestedSettings.OBSERVE.entries(),
+            NestedSettings.SIZE_RUNS.entries(),
+            NestedSettings.WARMUP.entries(),
+            NestedSettings.MEASUREMENT.entries())
+        .map(settings -> keys(settings, Setting::key))
         .toList();
   }
 
-  private static Key key(String name, String description) {
-    Matcher parts = DESCRIPTION.matcher(description);
-    assertThat(parts.matches())
-        .as("the description of %s must end with 'Default: VALUE.'", name)
-        .isTrue();
-    return new Key(name, parts.group(2), parts.group(1));
+  private static List<Key> keys(List<Setting<?>> settings, Function<Setting<?>, String> name) {
+    return settings.stream()
+        .map(one -> new Key(name.apply(one), one.describedDefault(), SettingDocs.description(one)))
+        .toList();
   }
 
   private static String table(List<Key> keys) {

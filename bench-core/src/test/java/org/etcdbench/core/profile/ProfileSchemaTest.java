@@ -2,8 +2,6 @@ package org.etcdbench.core.profile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.JsonSchema;
 import com.networknt.schema.JsonSchemaFactory;
@@ -11,55 +9,30 @@ import com.networknt.schema.SpecVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
-import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.util.BuiltInProfiles;
 import org.etcdbench.testing.contract.ApiList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that the JSON schema for editors agrees with the profile parser. */
+/**
+ * Checks that the JSON schema for editors agrees with the profile parser. Run with {@code
+ * -Dgolden.write} to update the file.
+ */
 class ProfileSchemaTest {
-  private final JsonNode tree;
+  private static final Path FILE = Path.of("../docs/profile.schema.json");
+
   private final JsonSchema schema;
 
   ProfileSchemaTest() throws IOException {
-    tree = new ObjectMapper().readTree(Path.of("../docs/profile.schema.json").toFile());
-    schema = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7).getSchema(tree);
+    schema =
+        JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7).getSchema(ProfileSchema.text());
   }
 
   @Test
-  void hasTheSameKeysAndOperations() {
-    String scenario = "/definitions/scenario";
-    Map.of(
-            "",
-            Keys.TOP,
-            scenario,
-            Keys.SCENARIO,
-            "/definitions/call",
-            Keys.CALL,
-            "/definitions/phase",
-            Keys.PHASE,
-            scenario + "/properties/warmup",
-            Keys.WARMUP,
-            scenario + "/properties/measurement",
-            Keys.LENGTH,
-            "/properties/etcd",
-            Keys.ETCD,
-            "/properties/access",
-            Keys.ACCESS,
-            "/properties/observe",
-            Keys.OBSERVE)
-        .forEach(
-            (place, keys) ->
-                assertThat(tree.at(place + "/properties").fieldNames())
-                    .toIterable()
-                    .containsExactlyInAnyOrderElementsOf(keys));
-    assertThat(tree.at(scenario + "/properties/operation/anyOf/0/enum"))
-        .extracting(JsonNode::asText)
-        .isEqualTo(Operation.alone().stream().map(Operation::label).toList());
+  void fileMatchesTheDeclarations() throws IOException {
+    SettingDocs.assertCurrent(FILE, ProfileSchema.text());
   }
 
   @Test

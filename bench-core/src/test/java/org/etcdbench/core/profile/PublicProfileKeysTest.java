@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.etcdbench.core.scenario.setting.Setting;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.testing.contract.ApiList;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -65,15 +67,11 @@ class PublicProfileKeysTest {
   @Test
   void everyKeyIsListed() {
     requireListed(TOP, Keys.TOP);
-    requireListed(TOP, Keys.WARMUP);
-    requireListed(TOP, Keys.LENGTH);
-    requireListed(TOP, Keys.ETCD);
-    requireListed(TOP, Keys.ACCESS);
-    requireListed(TOP, Keys.OBSERVE);
-    requireListed(TOP, Keys.SIZE_RUNS);
     requireListed(SCENARIO, Keys.SCENARIO);
-    requireListed(SCENARIO, Keys.PHASE);
-    requireListed(SCENARIO, Keys.CALL);
+    for (Setting<?> setting : Settings.ALL) {
+      // The maps that -p cannot change are listed in scenarios.
+      requireListed(setting.overridable() ? TOP : SCENARIO, Keys.names(setting.entries()));
+    }
     requireListed(OVERRIDE, Keys.OVERRIDE);
   }
 

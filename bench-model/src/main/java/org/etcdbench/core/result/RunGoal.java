@@ -3,6 +3,7 @@ package org.etcdbench.core.result;
 import java.time.Duration;
 import java.util.Optional;
 import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,7 @@ public record RunGoal(@Nullable Double precisionPct, Duration maxTime) {
   public static final Duration DEFAULT_MAX_TIME = Duration.ofMinutes(30);
 
   /** The largest number of runs of a test, whether it is fixed or not. */
-  public static final int MAX_RUNS = 1000;
+  public static final int MAX_RUNS = Settings.MAX_RUNS;
 
   public RunGoal {
     if (precisionPct != null && !(precisionPct > 0 && precisionPct < 100)) {

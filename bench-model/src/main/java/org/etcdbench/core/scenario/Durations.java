@@ -42,6 +42,23 @@ public final class Durations {
     return Duration.ofMillis(ms.longValueExact());
   }
 
+  /** Throws unless a setting's duration is above zero and at most {@link #LONGEST}. */
+  public static void requirePositive(String name, Duration value) {
+    require(name, value, "> 0", !value.isNegative() && !value.isZero());
+  }
+
+  /** Like {@link #requirePositive}, but accepts zero. */
+  public static void requireNotNegative(String name, Duration value) {
+    require(name, value, ">= 0", !value.isNegative());
+  }
+
+  private static void require(String name, Duration value, String least, boolean longEnough) {
+    if (!longEnough || value.compareTo(LONGEST) > 0) {
+      throw new IllegalArgumentException(
+          name + " must be " + least + " and <= " + format(LONGEST) + ", got: " + format(value));
+    }
+  }
+
   /** Formats a duration in the largest exact unit, in a form that {@link #parse} accepts. */
   public static String format(Duration duration) {
     long ms = duration.toMillis();

@@ -1,6 +1,5 @@
 package org.etcdbench.core.scenario;
 
-import java.util.Arrays;
 import java.util.Locale;
 
 /** How the throughput tests of different cluster sizes or variants are arranged in time. */
@@ -21,22 +20,5 @@ public enum Pairing {
   /** The value in a profile. */
   public String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
-  }
-
-  /**
-   * Reads a {@link #label}.
-   *
-   * @throws IllegalArgumentException if the text is not one
-   */
-  public static Pairing parse(String text) {
-    return Arrays.stream(values())
-        .filter(value -> value.label().equalsIgnoreCase(text))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "pairing must be simultaneous, alternating or side-by-side, got: '"
-                        + text
-                        + "'"));
   }
 }

@@ -13,9 +13,6 @@ public record PeriodicCompaction(Duration interval, long keptRevisions) {
   /** etcd pauses this long after each batch of a compaction. */
   public static final Duration SHORTEST_INTERVAL = Duration.ofMillis(10);
 
-  /** The default of etcd's {@code benchmark}. */
-  public static final long DEFAULT_KEPT_REVISIONS = 1000;
-
   public PeriodicCompaction {
     if (interval.compareTo(SHORTEST_INTERVAL) < 0 || interval.compareTo(Durations.LONGEST) > 0) {
       throw new IllegalArgumentException(

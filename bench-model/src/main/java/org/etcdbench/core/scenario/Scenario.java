@@ -60,12 +60,6 @@ public record Scenario(
   /** Fewer clients do not keep a leader busy. */
   private static final int SATURATING_CLIENTS = 32;
 
-  /** The default lease TTL. */
-  public static final Duration DEFAULT_TTL = Duration.ofSeconds(60);
-
-  /** The default TTL for operations that wait for leases to expire. */
-  public static final Duration DEFAULT_SHORT_TTL = Duration.ofSeconds(5);
-
   /** The default number of keys in a list, which is the Kubernetes page size. */
   public static final int DEFAULT_LIMIT = 500;
 
@@ -101,21 +95,10 @@ public record Scenario(
     ScenarioRules.checkLimit(operation, data, limit);
     ScenarioRules.checkLeases(operation, load, ttl);
     ScenarioRules.checkLengths(load, warmup, measurement);
-    if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(Durations.LONGEST) > 0) {
-      throw new IllegalArgumentException(
-          "timeout must be > 0 and <= "
-              + Durations.format(Durations.LONGEST)
-              + ", got: "
-              + Durations.format(timeout));
-    }
+    Durations.requirePositive("timeout", timeout);
     if (target.equals(Target.FOLLOWERS) && members == 1) {
       throw new IllegalArgumentException("target followers needs members >= 2, got: 1");
     }
-  }
-
-  /** Returns the default lease TTL for an operation. */
-  public static Duration defaultTtl(Operation operation) {
-    return operation.waitsForLeases() ? DEFAULT_SHORT_TTL : DEFAULT_TTL;
   }
 
   /** Returns a copy with another load and length. A new load drops phase-specific calls. */

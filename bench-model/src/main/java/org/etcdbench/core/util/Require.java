@@ -24,6 +24,13 @@ public final class Require {
     }
   }
 
+  /** Also rejects NaN. */
+  public static void percentage(String name, double value) {
+    if (!(value >= 0 && value <= 100)) {
+      throw invalid(name, "0..100", value);
+    }
+  }
+
   private static IllegalArgumentException invalid(String name, String rule, Object value) {
     return new IllegalArgumentException(name + " must be " + rule + ", got: " + value);
   }

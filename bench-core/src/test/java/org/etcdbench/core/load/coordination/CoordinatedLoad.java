@@ -24,6 +24,7 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioBuilder;
 import org.etcdbench.core.scenario.Scenarios;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Workload;
 
@@ -55,7 +56,7 @@ record CoordinatedLoad(Cluster cluster, DriverKind driver, Duration ttl) {
             .members(3)
             .driver(driver)
             .operation(operation)
-            .ttl(operation.hasLeases() ? Scenario.defaultTtl(operation) : null)
+            .ttl(operation.hasLeases() ? Settings.TTL.defaultFor(operation) : null)
             .load(new ClosedLoad(1, clients))
             .data(Scenarios.data(8, 0, names, KeyOrder.SEQUENTIAL, 1))
             .warmup(new Iterations(0, length))

@@ -45,6 +45,7 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioBuilder;
 import org.etcdbench.core.scenario.Scenarios;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.testing.Await;
 import org.etcdbench.testing.tier.SystemTest;
@@ -83,7 +84,7 @@ class ExistingClusterLoadIT {
     return new ScenarioBuilder()
         .members(3)
         .operation(operation)
-        .ttl(operation.hasLeases() ? Scenario.defaultTtl(operation) : null)
+        .ttl(operation.hasLeases() ? Settings.TTL.defaultFor(operation) : null)
         .consistency(consistency)
         .data(Scenarios.data(8, 100, 100, KeyOrder.SEQUENTIAL, 42))
         .warmup(new Iterations(0, new IterationLength.Requests(1, false)))

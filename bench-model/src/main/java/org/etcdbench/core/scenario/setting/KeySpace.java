@@ -3,6 +3,7 @@ package org.etcdbench.core.scenario.setting;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.etcdbench.core.scenario.KeyOrder;
+import org.etcdbench.core.util.Require;
 
 /** The {@code key-space} setting: a key count, or the total size of keys and values. */
 public sealed interface KeySpace {
@@ -16,6 +17,11 @@ public sealed interface KeySpace {
     @Override
     public long keys(int keySizeBytes, ValueSize values) {
       return count;
+    }
+
+    @Override
+    public String toString() {
+      return Long.toString(count);
     }
   }
 
@@ -43,6 +49,8 @@ public sealed interface KeySpace {
               + text
               + "'");
     }
-    return new Count(ScenarioBounds.KEY_SPACE.parse(name, text));
+    long count = Values.whole(name, text);
+    Require.atLeast(name, count, 1);
+    return new Count(count);
   }
 }

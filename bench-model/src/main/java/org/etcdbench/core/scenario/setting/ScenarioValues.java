@@ -7,6 +7,7 @@ import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.PerMemberServers;
 import org.etcdbench.core.scenario.PeriodicCompaction;
+import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Stm;
@@ -38,6 +39,10 @@ final class ScenarioValues {
 
   static Optional<OpenLoad> openLoad(Scenario test) {
     return test.load() instanceof OpenLoad open ? Optional.of(open) : Optional.empty();
+  }
+
+  static boolean sendsAt(Scenario test, double perSec) {
+    return test.load() instanceof OpenLoad open && open.rate().equals(new Rate.Constant(perSec));
   }
 
   static Optional<Integer> maxInFlight(Scenario test) {
@@ -77,6 +82,10 @@ final class ScenarioValues {
 
   static Optional<PeriodicCompaction> compaction(Scenario test) {
     return Optional.ofNullable(test.compaction());
+  }
+
+  static Optional<Integer> fixedCount(ApiServers servers) {
+    return servers.perMember() == null ? Optional.of(servers.count()) : Optional.empty();
   }
 
   static Optional<String> housekeeping(Scenario test) {

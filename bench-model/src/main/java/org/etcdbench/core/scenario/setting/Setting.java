@@ -1,17 +1,22 @@
 package org.etcdbench.core.scenario.setting;
 
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.ScenarioBuilder;
 import org.etcdbench.core.scenario.ScenarioKey;
 
 /**
- * One key of a profile. Only {@link Settings} can declare one, and it does not change afterwards.
+ * One key of a profile. Only this package can declare one, and it does not change afterwards.
  *
  * @param <T> the type of a parsed value
  */
@@ -19,21 +24,20 @@ public final class Setting<T> {
   /** The value that stands for the absence of a setting, in a profile and in a comparison. */
   public static final String NONE = "none";
 
-  /** Where a key may occur, and the form of its value. */
-  public enum Form {
-    /** A value in a scenario, or at the top level as a default. */
-    SCENARIO_VALUE,
-    /** Like {@link #SCENARIO_VALUE}, but a map or a list of maps, which has its own reader. */
-    SCENARIO_MAP,
-    /** A value at the top level, for the whole profile. */
-    PROFILE_VALUE,
-    /** A map at the top level. */
-    PROFILE_MAP
+  /** Where a key may occur. */
+  public enum Scope {
+    /** In a scenario, or at the top level as a default. */
+    SCENARIO,
+    /** At the top level, for the whole profile. */
+    PROFILE,
+    /** In the map of another setting. */
+    ENTRY
   }
 
   private final String key;
-  private final Form form;
-  private final ValueParser<T> parser;
+  private final Scope scope;
+  private final ValueType<T> type;
+  private final List<Setting<?>> entries = new ArrayList<>();
   private final Map<RunKind, Optional<String>> ignoredBy = new EnumMap<>(RunKind.class);
   private BiPredicate<Scenario, T> usedBy = (test, value) -> true;
   private Function<Scenario, Optional<String>> shown = test -> Optional.empty();
@@ -44,14 +48,85 @@ public final class Setting<T> {
   private Optional<Setting<?>> refined = Optional.empty();
   private Optional<String> explanation = Optional.empty();
   private boolean inVariant;
-  private boolean overridable;
+  private boolean overridable = true;
+  private boolean isList;
+  private Optional<String> description = Optional.empty();
+  private Optional<T> defaultValue = Optional.empty();
+  private Function<Operation, Optional<T>> operationDefault = operation -> Optional.empty();
+  private String describedDefault = NONE;
+  private List<String> excluded = List.of();
+  private List<String> alsoDisplaced = List.of();
+  private BiConsumer<ScenarioBuilder, T> store = (test, value) -> {};
 
-  Setting(String key, Form form, ValueParser<T> parser) {
+  Setting(String key, Scope scope, ValueType<T> type) {
     this.key = key;
-    this.form = form;
-    this.parser = parser;
+    this.scope = scope;
+    this.type = type;
     this.fingerprintName = key.replace('-', '_');
-    this.overridable = form == Form.SCENARIO_VALUE || form == Form.PROFILE_VALUE;
+  }
+
+  /** Declares a key inside this setting's map, or inside each map of its list. */
+  <E> Setting<E> entry(String name, ValueType<E> entryType) {
+    Setting<E> entry = new Setting<>(key + "." + name, Scope.ENTRY, entryType);
+    entries.add(entry);
+    return entry;
+  }
+
+  /**
+   * Declares the Markdown for the manual and for editors. They replace {@code {range}} and {@code
+   * {keywords}} from the type, and add the default and whether a list is accepted.
+   */
+  Setting<T> describedAs(String text) {
+    description = Optional.of(text);
+    return this;
+  }
+
+  /** Declares the default, as a profile would spell it. */
+  Setting<T> byDefault(Object text) {
+    defaultValue = Optional.of(parse(text.toString()));
+    return ifAbsent("`" + text + "`");
+  }
+
+  /** Declares another default for some operations, and words that say which. */
+  Setting<T> orByDefault(Object text, Predicate<Operation> applies, String operations) {
+    T value = parse(text.toString());
+    operationDefault = operation -> applies.test(operation) ? Optional.of(value) : Optional.empty();
+    return orByDefault("`" + text + "` " + operations);
+  }
+
+  /** Describes an exception to the default, which the profile's reader makes. */
+  Setting<T> orByDefault(String words) {
+    return ifAbsent(describedDefault + ", or " + words);
+  }
+
+  /** Describes a default that is no value of this setting alone. */
+  Setting<T> ifAbsent(String words) {
+    describedDefault = words;
+    return this;
+  }
+
+  /** Declares keys that cannot be in the same map. An override of this setting removes them. */
+  Setting<T> excludes(String... names) {
+    excluded = List.of(names);
+    return this;
+  }
+
+  /** Declares further keys of the same map that an override of this setting removes. */
+  Setting<T> displaces(String... names) {
+    alsoDisplaced = List.of(names);
+    return this;
+  }
+
+  /** Declares that the value is a list, whose items apply together. */
+  Setting<T> asList() {
+    isList = true;
+    return this;
+  }
+
+  /** Declares how every scenario gets the value, or else the default. */
+  Setting<T> storedBy(BiConsumer<ScenarioBuilder, T> setter) {
+    store = setter;
+    return this;
   }
 
   /** Declares the value that a scenario has; empty if the setting does not apply to it. */
@@ -84,9 +159,9 @@ public final class Setting<T> {
   }
 
   /** Declares that tests can differ in this setting, and that results store it in the variant. */
-  Setting<T> inVariant(Function<Scenario, Optional<T>> value, Function<T, String> format) {
+  Setting<T> inVariant(Function<Scenario, Optional<T>> value) {
     inVariant = true;
-    shown = test -> value.apply(test).map(format);
+    shown = test -> value.apply(test).map(type.format());
     return value(value);
   }
 
@@ -130,9 +205,14 @@ public final class Setting<T> {
     return this;
   }
 
-  /** The key as a profile spells it. */
+  /** The key as {@code -p} spells it, with a dot for an entry of a map. */
   public String key() {
     return key;
+  }
+
+  /** The key within its own map. */
+  public String name() {
+    return key.substring(key.indexOf('.') + 1);
   }
 
   /** The key as results and {@code compare --by} spell it. */
@@ -140,22 +220,71 @@ public final class Setting<T> {
     return column.map(ScenarioKey::label).orElse(key.replace('-', '_'));
   }
 
-  public Form form() {
-    return form;
+  public Scope scope() {
+    return scope;
   }
 
-  public ValueParser<T> parser() {
-    return parser;
+  public ValueType<T> type() {
+    return type;
   }
 
-  /** Whether {@code -p} can set it. The entries of some maps can be set one by one. */
+  /** The keys inside this setting's map; empty if it is no map with fixed keys. */
+  public List<Setting<?>> entries() {
+    return List.copyOf(entries);
+  }
+
+  /** Parses one value, or throws an {@link IllegalArgumentException} with a message for users. */
+  public T parse(String text) {
+    return type.parser().parse(key, text);
+  }
+
+  public String description() {
+    return description.orElseThrow(() -> new IllegalStateException(key + " has no description"));
+  }
+
+  /** The default and its exceptions, in Markdown. */
+  public String describedDefault() {
+    return describedDefault;
+  }
+
+  /** The default, which the setting must declare. */
+  public T defaultValue() {
+    return defaultValue.orElseThrow(() -> new IllegalStateException(key + " has no default"));
+  }
+
+  public T defaultFor(Operation operation) {
+    return operationDefault.apply(operation).orElseGet(this::defaultValue);
+  }
+
+  /** Sets the given value or the default, if the declaration says how. */
+  public void store(Optional<T> given, ScenarioBuilder test) {
+    given.or(() -> defaultValue).ifPresent(value -> store.accept(test, value));
+  }
+
+  /** The names of the keys that cannot be in the same map. */
+  public List<String> excluded() {
+    return excluded;
+  }
+
+  /** The other keys that an override of this setting removes from the profile. */
+  public List<String> displaced() {
+    String map = key.substring(0, key.indexOf('.') + 1);
+    return Stream.concat(excluded.stream(), alsoDisplaced.stream()).map(map::concat).toList();
+  }
+
+  /** Whether {@code -p} can set it, or its entries one by one. */
   public boolean overridable() {
     return overridable;
   }
 
   /** Whether a list of values expands to one test for each. Their IDs must then differ. */
   public boolean acceptsList() {
-    return (inVariant || column.isPresent()) && form == Form.SCENARIO_VALUE;
+    return (inVariant || column.isPresent()) && entries.isEmpty();
+  }
+
+  /** Whether the value is a list, whose items apply together. */
+  public boolean isList() {
+    return isList;
   }
 
   /** The column in which results store it; empty if it has none of its own. */
@@ -186,9 +315,12 @@ public final class Setting<T> {
    * @param name the key, or the dotted key of an entry if this setting is a map
    */
   public boolean isUsedByAny(List<Scenario> rows, String name, String text) {
+    if (scope == Scope.PROFILE) {
+      return true;
+    }
     T value;
     try {
-      value = parser.parse(name, text);
+      value = type.parser().parse(name, text);
     } catch (IllegalArgumentException e) {
       return false;
     }

@@ -2,8 +2,11 @@ package org.etcdbench.core.scenario.setting;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.KeyOrder;
+import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.ScenarioBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +25,7 @@ public record ValueSize(@Nullable Integer minBytes, int maxBytes) {
     return new ValueSize(data.leastValueBytes(), data.valueSizeBytes());
   }
 
-  public static ValueSize parse(String name, String text) {
+  static ValueSize parse(String name, String text) {
     Matcher range = RANGE.matcher(text);
     ValueSize size =
         range.matches()
@@ -31,6 +34,17 @@ public record ValueSize(@Nullable Integer minBytes, int maxBytes) {
     // The Data constructor checks the bounds.
     var unused = size.data(1, 1, KeyOrder.SEQUENTIAL, 1);
     return size;
+  }
+
+  /** Throws if a scenario would reject a list of this many such values. */
+  public void checkList(int limit) {
+    var unused =
+        new ScenarioBuilder()
+            .operation(Operation.LIST)
+            .consistency(Consistency.SERIALIZABLE)
+            .data(data(8, limit, KeyOrder.SEQUENTIAL, 1))
+            .limit(limit)
+            .build();
   }
 
   public Data data(int keySizeBytes, long keySpace, KeyOrder order, long seed) {

@@ -5,18 +5,19 @@ import static com.google.common.base.Preconditions.checkArgument;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.Load;
+import org.etcdbench.core.scenario.PerMemberServers;
 import org.etcdbench.core.scenario.Quantities;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.util.Require;
 
 /** {@link ValueParser} implementations for common value types. */
 public final class Values {
@@ -26,11 +27,11 @@ public final class Values {
 
   private Values() {}
 
-  public static boolean isWhole(String text) {
+  static boolean isWhole(String text) {
     return WHOLE.matcher(text).matches();
   }
 
-  public static long whole(String name, String text) {
+  static long whole(String name, String text) {
     checkArgument(isWhole(text), "%s must be a whole number, got: '%s'", name, text);
     try {
       return Long.parseLong(text.replace("_", ""));
@@ -40,20 +41,21 @@ public final class Values {
     }
   }
 
-  public static int count(String name, String text) {
+  static int count(String name, String text) {
     return narrow(name, whole(name, text));
   }
 
-  public static double decimal(String name, String text) {
-    if (!DECIMAL.matcher(text).matches()) {
-      throw new IllegalArgumentException(
-          name + " must be a plain number like 0.1 or 1000, got: '" + text + "'");
-    }
+  static double decimal(String name, String text) {
+    checkArgument(
+        DECIMAL.matcher(text).matches(),
+        "%s must be a plain number like 0.1 or 1000, got: '%s'",
+        name,
+        text);
     return Double.parseDouble(text.replace("_", ""));
   }
 
   /** Parses a byte count with an optional unit. */
-  public static int bytes(String name, String text) {
+  static int bytes(String name, String text) {
     if (isWhole(text)) {
       return count(name, text);
     }
@@ -82,20 +84,16 @@ public final class Values {
     return Integer.parseInt(text.replace("%", "").strip());
   }
 
-  public static Duration duration(String name, String text) {
-    try {
-      return Durations.parse(text);
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
-    }
+  static Duration duration(String name, String text) {
+    return named(Durations::parse).parse(name, text);
   }
 
   /** Normalizes one of a key's fixed choices, in which letter case does not matter. */
-  public static String keyword(String text) {
+  static String keyword(String text) {
     return text.toLowerCase(Locale.ROOT);
   }
 
-  public static boolean flag(String name, String text) {
+  static boolean flag(String name, String text) {
     return switch (keyword(text)) {
       case "true" -> true;
       case "false" -> false;
@@ -104,7 +102,7 @@ public final class Values {
     };
   }
 
-  public static boolean onOff(String name, String text) {
+  static boolean onOff(String name, String text) {
     // YAML treats on and off as synonyms of true and false.
     return switch (keyword(text)) {
       case "on", "true" -> true;
@@ -114,8 +112,20 @@ public final class Values {
     };
   }
 
+  static int serverCount(String name, String text) {
+    checkArgument(
+        isWhole(text),
+        "%s must be a whole number or %s, got: '%s'",
+        name,
+        PerMemberServers.VALUE,
+        text);
+    int count = count(name, text);
+    Require.inRange(name, count, 1, ApiServers.MAX_COUNT);
+    return count;
+  }
+
   /** Parses a {@code conns/clients} pair. */
-  public static Load load(String name, String text) {
+  static Load load(String name, String text) {
     Matcher matcher = LOAD.matcher(text);
     checkArgument(
         matcher.matches(), "%s must be conns/clients like 100/1000, got: '%s'", name, text);
@@ -123,30 +133,45 @@ public final class Values {
   }
 
   /** Parses a case-insensitive role or a member name. */
-  public static Target target(String text) {
+  static Target target(String text) {
     String role = keyword(text);
     return List.of("leader", "followers", "all").contains(role) ? Target.of(role) : Target.of(text);
   }
 
-  /** Returns a parser that matches enum constants by label, ignoring case. */
-  public static <E extends Enum<E>> ValueParser<E> oneOf(Class<E> type, Function<E, String> label) {
-    return oneOf(List.of(type.getEnumConstants()), label);
+  /** Parses a percentage of a mix, with or without its sign. */
+  static double share(String name, String text) {
+    double value = decimal(name, text.replaceFirst("\\s*%$", ""));
+    checkArgument(
+        value > 0 && value <= 100, "%s must be > 0 and <= 100 percent, got: %s", name, text);
+    return value;
   }
 
-  /** Returns a parser that matches the allowed values by label, ignoring case. */
-  public static <E> ValueParser<E> oneOf(List<E> allowed, Function<E, String> label) {
-    return (name, text) ->
-        allowed.stream()
-            .filter(constant -> label.apply(constant).equalsIgnoreCase(text))
-            .findFirst()
-            .orElseThrow(() -> new IllegalArgumentException(notOneOf(name, text, allowed, label)));
+  static double factor(String name, String text) {
+    double value = decimal(name, text);
+    checkArgument(value >= 0, "%s must be >= 0, got: %s", name, text);
+    return value;
   }
 
-  private static <E> String notOneOf(
-      String name, String text, List<E> allowed, Function<E, String> label) {
-    String all = allowed.stream().map(label).collect(Collectors.joining(", "));
-    // Replace the last comma with "or".
-    return name + " must be " + all.replaceFirst(", (?!.*, )", " or ") + ", got: '" + text + "'";
+  /** Finds one of a key's fixed choices, ignoring case. */
+  static int indexIn(List<String> labels, String name, String text) {
+    int index = labels.indexOf(keyword(text));
+    if (index < 0) {
+      // Replace the last comma with "or".
+      String all = String.join(", ", labels).replaceFirst(", (?!.*, )", " or ");
+      throw new IllegalArgumentException(name + " must be " + all + ", got: '" + text + "'");
+    }
+    return index;
+  }
+
+  /** Returns a parser that puts the key before the errors of a function that does not know it. */
+  public static <T> ValueParser<T> named(Function<String, T> parser) {
+    return (name, text) -> {
+      try {
+        return parser.apply(text);
+      } catch (IllegalArgumentException e) {
+        throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
+      }
+    };
   }
 
   /** Returns a parser that accepts only text matching the pattern. */
@@ -158,25 +183,11 @@ public final class Values {
   }
 
   /** Returns a parser that also validates each value, usually with a record's constructor. */
-  public static <T> ValueParser<T> checked(ValueParser<T> parser, Consumer<T> check) {
+  static <T> ValueParser<T> checked(ValueParser<T> parser, Consumer<T> check) {
     return (name, text) -> {
       T value = parser.parse(name, text);
       check.accept(value);
       return value;
-    };
-  }
-
-  /** Returns a parser that also accepts {@code none}, so that a list can include the absence. */
-  static <T> ValueParser<Optional<T>> orNone(ValueParser<T> parser) {
-    return (name, text) -> {
-      try {
-        return keyword(text).equals(Setting.NONE)
-            ? Optional.empty()
-            : Optional.of(parser.parse(name, text));
-      } catch (IllegalArgumentException e) {
-        throw new IllegalArgumentException(
-            e.getMessage() + "; to turn it off, write " + Setting.NONE, e);
-      }
     };
   }
 

@@ -1,8 +1,7 @@
-package org.etcdbench.core.profile;
+package org.etcdbench.core.scenario.setting;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.etcdbench.core.scenario.setting.Values;
 
 /**
  * A number that may scale with the Kubernetes node count, such as {@code 5 + 0.1/node}.
@@ -10,7 +9,7 @@ import org.etcdbench.core.scenario.setting.Values;
  * @param fixed the constant term
  * @param each the increase per node
  */
-record PerNode(double fixed, double each) {
+public record PerNode(double fixed, double each) {
   private static final Pattern FORM = Pattern.compile("(?:([^+]+)\\+)?([^+]+?)\\s*/\\s*(?i:node)");
 
   /** Parses the number, rejecting terms that are not positive. */
@@ -31,7 +30,7 @@ record PerNode(double fixed, double each) {
     return value;
   }
 
-  double of(int nodes) {
+  public double of(int nodes) {
     return fixed + each * nodes;
   }
 }
