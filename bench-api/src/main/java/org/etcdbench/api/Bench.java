@@ -10,11 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.cluster.Allowance;
+import org.etcdbench.core.profile.ProfileOverride;
 import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.run.benchmark.LoadFootprint;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.core.scenario.setting.NestedSettings;
+import org.etcdbench.core.scenario.setting.Setting;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.text.TextFile;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.util.BuiltInProfiles;
@@ -58,7 +62,8 @@ public final class Bench {
    * of 256 bytes; writes go to the leader, and reads to all members. {@link #set} changes that.
    */
   public Bench measure(String... operations) {
-    return setBy("measure", "operation", settings.adding("operation", List.of(operations)));
+    return setTextsBy(
+        "measure", Settings.OPERATION, settings.adding(Settings.OPERATION, List.of(operations)));
   }
 
   /**
@@ -127,7 +132,8 @@ public final class Bench {
    * @throws IllegalArgumentException if the name or a value is invalid
    */
   public Bench param(String name, Object... values) {
-    return new Bench(settings.withOwn(settings.own().withParameter(name, texts(values))));
+    List<String> texts = Stream.of(values).map(String::valueOf).toList();
+    return new Bench(settings.withOwn(settings.own().withParameter(name, texts)));
   }
 
   /**
@@ -166,7 +172,7 @@ public final class Bench {
    * {@link #rate}. {@link #capacity} chooses its own load, and logs a warning.
    */
   public Bench clients(int count) {
-    return setBy("clients", "clients", texts(count));
+    return setBy("clients", Settings.CLIENTS, count);
   }
 
   /**
@@ -178,8 +184,7 @@ public final class Bench {
     if (!Double.isFinite(perSec)) {
       throw new IllegalArgumentException("the rate must be a finite number, got: " + perSec);
     }
-    return setBy(
-        "rate", "rate", List.of(BigDecimal.valueOf(perSec).stripTrailingZeros().toPlainString()));
+    return setBy("rate", Settings.RATE, perSec);
   }
 
   /**
@@ -188,7 +193,7 @@ public final class Bench {
    * {@link #observe}.
    */
   public Bench conns(int count) {
-    return setBy("conns", "conns", texts(count));
+    return setBy("conns", Settings.CONNS, count);
   }
 
   /**
@@ -196,8 +201,8 @@ public final class Bench {
    * refuses it. {@link #capacity} and {@link #disturb} choose their own times, and log a warning.
    */
   public Bench time(Duration length) {
-    return new Bench(settings.withValue("measurement.iterations", List.of("1")))
-        .setBy("time", "measurement.time", List.of(Durations.format(length)));
+    return new Bench(settings.withValue(NestedSettings.MEASUREMENT_ITERATIONS, 1))
+        .setBy("time", NestedSettings.MEASUREMENT_TIME, length);
   }
 
   /**
@@ -208,9 +213,11 @@ public final class Bench {
    * s or the planned duration. Only {@code set("generator-warmup", limit)} changes that limit.
    */
   public Bench warmup(Duration length) {
-    List<String> time = List.of(Durations.format(length));
+
     return new Bench(
-        settings.withValue("warmup.time", time).withValue(BenchSettings.GENERATOR_WARMUP, time));
+        settings
+            .withValue(NestedSettings.WARMUP_TIME, length)
+            .withValue(Settings.GENERATOR_WARMUP, Optional.of(length)));
   }
 
   /**
@@ -220,7 +227,7 @@ public final class Bench {
    * logs a warning.
    */
   public Bench runs(int count) {
-    return setBy("runs", "runs", texts(count));
+    return setBy("runs", Settings.RUNS, count);
   }
 
   /**
@@ -270,7 +277,7 @@ public final class Bench {
   }
 
   private Bench addTarget(String text) {
-    return setBy("slo", "slo", settings.adding("slo", List.of(text)));
+    return setTextsBy("slo", Settings.SLO, settings.adding(Settings.SLO, List.of(text)));
   }
 
   private static Slo latencyTarget(Slo.Figure figure, Duration limit) {
@@ -297,12 +304,17 @@ public final class Bench {
    * {@code docs/reference/profile-keys.md}. A run logs a warning for a key that it does not apply.
    */
   public Bench set(String key, Object... values) {
-    return setBy("set", key, Stream.of(values).map(Bench::settingText).toList());
+    List<String> texts = Stream.of(values).map(Bench::settingText).toList();
+    return new Bench(settings.withStatedValue("set", key, texts));
   }
 
   /** Sets a key for a method, which a message about the value then names. */
-  Bench setBy(String method, String key, List<String> values) {
-    return new Bench(settings.withStatedValue(method, key, values));
+  private <T> Bench setBy(String method, Setting<T> setting, T value) {
+    return setTextsBy(method, setting, ProfileOverride.of(setting, value).values());
+  }
+
+  Bench setTextsBy(String method, Setting<?> setting, List<String> values) {
+    return new Bench(settings.withStatedValue(method, setting.key(), values));
   }
 
   /** A key that takes whole milliseconds refuses a finer time, instead of rounding it. */
@@ -313,10 +325,6 @@ public final class Bench {
     return time.equals(time.truncatedTo(ChronoUnit.MILLIS))
         ? Durations.format(time)
         : BigDecimal.valueOf(time.toNanos(), 6).stripTrailingZeros().toPlainString() + "ms";
-  }
-
-  private static List<String> texts(Object... values) {
-    return Stream.of(values).map(String::valueOf).toList();
   }
 
   static <T> Map<String, T> with(Map<String, T> map, String key, T value) {
@@ -493,7 +501,7 @@ public final class Bench {
       bench = bench.gentle();
       if (!settings.hasBuiltInTests()
           && !settings.hasCustomCode()
-          && SpreadWrites.OVERRULED_BY.stream().noneMatch(settings::sets)) {
+          && SpreadWrites.OVERRULED_BY.stream().noneMatch(settings.values()::containsKey)) {
         bench = bench.set(SpreadWrites.KEY, SpreadWrites.VALUES.toArray());
       }
     }
@@ -543,12 +551,12 @@ public final class Bench {
    */
   public Result capacity(CapacitySearch search) {
     List<String> targets = search.targets();
-    if ("slo".equals(settings.methods().get("slo"))) {
-      targets = settings.adding("slo", targets);
-    } else if (settings.sets("slo")) {
+    if (settings.method(Settings.SLO.key()).equals(Optional.of("slo"))) {
+      targets = settings.adding(Settings.SLO, targets);
+    } else if (settings.sets(Settings.SLO)) {
       new LogListener().warning("capacity() ignores set(\"slo\"); use slo() to add a target");
     }
-    return setBy("CapacitySearch.meeting", "slo", targets)
+    return setTextsBy("CapacitySearch.meeting", Settings.SLO, targets)
         .execute(RunMethod.CAPACITY, search.experiment())
         .get(0);
   }
@@ -564,7 +572,7 @@ public final class Bench {
    * @throws BenchException if the run fails, the audit cannot run, or the thread is interrupted
    */
   public Result disturb(String... events) {
-    return (events.length == 0 ? this : setBy("disturb", "events", List.of(events)))
+    return (events.length == 0 ? this : setTextsBy("disturb", Settings.SCRIPT, List.of(events)))
         .execute(RunMethod.DISTURB, new Experiment.Disturb(false, List.of()))
         .get(0);
   }
@@ -593,8 +601,7 @@ public final class Bench {
     BenchSettings limited =
         settings
             .goal()
-            .map(goal -> List.of(Durations.format(goal.maxTime())))
-            .map(limit -> settings.withValue("max-time", limit))
+            .map(goal -> settings.withValue(Settings.MAX_TIME, goal.maxTime()))
             .orElse(settings);
     List<Experiment.Compare.Variant> variants =
         Stream.concat(Stream.of(baseline), Stream.of(others))
@@ -602,7 +609,7 @@ public final class Bench {
                 version ->
                     new Experiment.Compare.Variant(
                         version,
-                        limited.withValue("etcd.version", List.of(version)).runProfile(),
+                        limited.withValue(NestedSettings.ETCD_VERSION, version).runProfile(),
                         settings.placement().site()))
             .toList();
     return execute(RunMethod.COMPARE_VERSIONS, new Experiment.Compare(variants));

@@ -1,20 +1,21 @@
 package org.etcdbench.api;
 
 import com.google.common.collect.Comparators;
-import com.google.common.collect.Sets;
 import com.google.common.primitives.Doubles;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.profile.ProfileOverride;
-import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.run.scenario.CodeWarmup;
 import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.core.scenario.setting.Setting;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.util.BuiltInProfiles;
 import org.etcdbench.runner.RunProfile;
 
@@ -22,82 +23,63 @@ import org.etcdbench.runner.RunProfile;
  * Everything that a {@link Bench} has been told.
  *
  * @param values the profile keys that override the profile, in the order in which they were set
- * @param implied the keys of the values that the user did not name
- * @param methods the method with which the user set each key, such as {@code clients}
  * @param goal when to stop adding runs; empty for a fixed number
  */
 record BenchSettings(
     Placement placement,
-    ProfileSource profile,
-    Map<String, List<String>> values,
-    Set<String> implied,
-    Map<String, String> methods,
+    Profile profile,
+    Map<String, Value> values,
     OwnTests own,
     Optional<RunGoal> goal,
     boolean pprof,
     Launch.Check check) {
 
-  static final String GENERATOR_WARMUP = "generator-warmup";
+  private static final Profile ONE_TEST =
+      new Profile("library", "scenarios:\n  - operation: put\n");
 
-  private static final ProfileSource ONE_TEST =
-      source("library", "scenarios:\n  - operation: put\n");
+  record Profile(String name, String text) {}
+
+  /**
+   * The value of a key, as a profile would spell it.
+   *
+   * @param method the method with which the user set it, such as {@code clients}; empty if the user
+   *     did not name the key
+   */
+  record Value(List<String> texts, Optional<String> method) {}
 
   static BenchSettings at(Placement placement) {
     return new BenchSettings(
-        placement,
-        ONE_TEST,
-        Map.of(),
-        Set.of(),
-        Map.of(),
-        OwnTests.NONE,
-        Optional.empty(),
-        false,
-        Launch.Check.NONE);
-  }
-
-  private static ProfileSource source(String name, String text) {
-    return new ProfileSource(name, text, List.of(), null, null, null, null, null, null, null, null);
+        placement, ONE_TEST, Map.of(), OwnTests.NONE, Optional.empty(), false, Launch.Check.NONE);
   }
 
   BenchSettings withPlacement(Placement other) {
-    return new BenchSettings(other, profile, values, implied, methods, own, goal, pprof, check);
+    return new BenchSettings(other, profile, values, own, goal, pprof, check);
   }
 
   BenchSettings withProfile(String name, String text) {
-    return new BenchSettings(
-        placement, source(name, text), values, implied, methods, own, goal, pprof, check);
+    return new BenchSettings(placement, new Profile(name, text), values, own, goal, pprof, check);
   }
 
   /** Sets a key that the user did not name. */
-  BenchSettings withValue(String key, List<String> given) {
-    return new BenchSettings(
-        placement,
-        profile,
-        Bench.with(values, key, given),
-        Set.copyOf(Sets.union(implied, Set.of(key))),
-        methods,
-        own,
-        goal,
-        pprof,
-        check);
+  <T> BenchSettings withValue(Setting<T> setting, T value) {
+    return withTexts(setting, ProfileOverride.of(setting, value).values());
   }
 
-  /** Like {@link #withValue}, for a key that the user named with this method. */
+  BenchSettings withTexts(Setting<?> setting, List<String> given) {
+    return with(setting.key(), new Value(given, Optional.empty()));
+  }
+
+  /** Sets a key that the user named with this method. */
   BenchSettings withStatedValue(String method, String key, List<String> given) {
-    BenchSettings changed =
-        new BenchSettings(
-            placement,
-            profile,
-            Bench.with(values, key, given),
-            Set.copyOf(Sets.difference(implied, Set.of(key))),
-            Bench.with(methods, key, method),
-            own,
-            goal,
-            pprof,
-            check);
-    return key.equals(GENERATOR_WARMUP)
+    BenchSettings changed = with(key, new Value(given, Optional.of(method)));
+    return key.equals(Settings.GENERATOR_WARMUP.key())
         ? changed.withOwn(own.withWarmupLimit(duration(given)))
         : changed;
+  }
+
+  private BenchSettings with(String key, Value value) {
+    return new BenchSettings(
+        placement, profile, Bench.with(values, key, value), own, goal, pprof, check);
   }
 
   /** Empty for {@code steady}, and for a wrong value, which the profile's reader reports. */
@@ -117,32 +99,40 @@ record BenchSettings(
         .forRun(hasBuiltInTests(), failures);
   }
 
-  BenchSettings withDefault(String key, String value) {
-    return sets(key) ? this : withValue(key, List.of(value));
+  BenchSettings withDefault(Setting<?> setting, String text) {
+    return sets(setting) ? this : withTexts(setting, List.of(text));
   }
 
   BenchSettings withOwn(OwnTests tests) {
-    return new BenchSettings(
-        placement, profile, values, implied, methods, tests, goal, pprof, check);
+    return new BenchSettings(placement, profile, values, tests, goal, pprof, check);
   }
 
   BenchSettings withGoal(RunGoal other) {
-    return new BenchSettings(
-        placement, profile, values, implied, methods, own, Optional.of(other), pprof, check);
+    return new BenchSettings(placement, profile, values, own, Optional.of(other), pprof, check);
   }
 
   BenchSettings withPprof() {
-    return new BenchSettings(placement, profile, values, implied, methods, own, goal, true, check);
+    return new BenchSettings(placement, profile, values, own, goal, true, check);
   }
 
   /** Adds a check of the plan, which runs before the earlier ones. */
   BenchSettings checkedBy(Launch.Check more) {
-    return new BenchSettings(
-        placement, profile, values, implied, methods, own, goal, pprof, more.andThen(check));
+    return new BenchSettings(placement, profile, values, own, goal, pprof, more.andThen(check));
   }
 
-  boolean sets(String key) {
-    return values.containsKey(key);
+  boolean sets(Setting<?> setting) {
+    return values.containsKey(setting.key());
+  }
+
+  /** The values that a key has been given; empty if none. */
+  List<String> texts(Setting<?> setting) {
+    Value value = values.get(setting.key());
+    return value == null ? List.of() : value.texts();
+  }
+
+  /** The method with which the user set a key; empty if the user did not name it. */
+  Optional<String> method(String key) {
+    return Optional.ofNullable(values.get(key)).flatMap(Value::method);
   }
 
   boolean hasProfile() {
@@ -150,7 +140,7 @@ record BenchSettings(
   }
 
   boolean hasBuiltInTests() {
-    return sets("operation") || hasProfile();
+    return sets(Settings.OPERATION) || hasProfile();
   }
 
   boolean hasCustomCode() {
@@ -159,25 +149,31 @@ record BenchSettings(
 
   /** Whether the load that was set exceeds that of {@link Bench#gentle}. */
   boolean setsHeavierLoad() {
-    return sets("clients")
-        || sets("load")
-        || values.getOrDefault("rate", List.of()).stream()
+    return sets(Settings.CLIENTS)
+        || sets(Settings.LOAD)
+        || texts(Settings.RATE).stream()
             .map(Doubles::tryParse)
             .anyMatch(perSec -> perSec == null || perSec > BuiltInProfiles.GENTLE_REQUESTS_PER_SEC);
   }
 
   /** The values of a key so far, followed by others. */
-  List<String> adding(String key, List<String> more) {
-    return Stream.concat(values.getOrDefault(key, List.of()).stream(), more.stream()).toList();
+  List<String> adding(Setting<?> setting, List<String> more) {
+    return Stream.concat(texts(setting).stream(), more.stream()).toList();
   }
 
   RunProfile runProfile() {
     List<ProfileOverride> overrides = new ArrayList<>();
+    Set<String> implied = new HashSet<>();
     values.forEach(
-        (key, stated) -> {
+        (key, value) -> {
           List<String> given =
-              key.equals("slo") ? stated.stream().map(own::target).toList() : stated;
-          overrides.add(new ProfileOverride(key, given, key + "=" + String.join(",", given)));
+              key.equals(Settings.SLO.key())
+                  ? value.texts().stream().map(own::target).toList()
+                  : value.texts();
+          overrides.add(ProfileOverride.of(key, given));
+          if (value.method().isEmpty()) {
+            implied.add(key);
+          }
         });
     return new RunProfile(profile.name(), profile.text(), overrides, implied);
   }

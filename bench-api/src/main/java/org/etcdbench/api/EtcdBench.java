@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.etcdbench.cluster.grpc.Endpoint;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.runner.Experiment;
 
 /**
@@ -40,7 +41,7 @@ public final class EtcdBench {
   private static Bench managed(String method, Placement placement, int members, int... otherSizes) {
     IntStream sizes = IntStream.concat(IntStream.of(members), IntStream.of(otherSizes));
     return new Bench(placement)
-        .setBy(method, "members", sizes.mapToObj(Integer::toString).toList());
+        .setTextsBy(method, Settings.MEMBERS, sizes.mapToObj(Integer::toString).toList());
   }
 
   /**

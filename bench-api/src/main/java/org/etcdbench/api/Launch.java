@@ -1,10 +1,9 @@
 package org.etcdbench.api;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.cluster.ClusterException;
-import org.etcdbench.core.profile.ProfileOverride;
+import org.etcdbench.core.profile.Problem;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.runner.Experiment;
@@ -17,14 +16,10 @@ import org.etcdbench.runner.Runner;
  * One call of a {@link Bench}, ready to be planned and run.
  *
  * @param failures receives what the custom code of these options throws
- * @param methods the method with which the user set each key
+ * @param settings what the options were made from
  */
 record Launch(
-    RunOptions options,
-    Experiment experiment,
-    boolean pprof,
-    CodeFailures failures,
-    Map<String, String> methods) {
+    RunOptions options, Experiment experiment, CodeFailures failures, BenchSettings settings) {
   /** Sees the plan before anything is started or written. It refuses the plan by throwing. */
   interface Check {
     Check NONE = (launch, runner) -> {};
@@ -61,7 +56,7 @@ record Launch(
             Optional.empty(),
             settings.placement().allowOtherEtcd(),
             /* dryRun= */ false);
-    return new Launch(options, experiment, settings.pprof(), failures, settings.methods());
+    return new Launch(options, experiment, failures, settings);
   }
 
   Runner prepare() throws ClusterException, InterruptedException {
@@ -82,16 +77,26 @@ record Launch(
 
   private Runner plan() throws ClusterException, InterruptedException {
     try {
-      return pprof
+      return settings.pprof()
           ? Runner.prepareWithPprof(options, experiment, new LogListener()::progress)
           : Runner.prepare(options, experiment, new LogListener()::progress);
     } catch (RunRefusedException e) {
-      String message = String.valueOf(e.getMessage());
-      for (ProfileOverride given : options.profile().overrides()) {
-        message = ProgramHints.nameCall(message, methods.getOrDefault(given.key(), "set"), given);
-      }
-      throw e.withMessage(message);
+      throw e.withMessage(e.message(this::describe));
     }
+  }
+
+  /** Names the method that set a value, where a problem names {@code -p}. */
+  private String describe(Problem problem) {
+    return problem
+        .place()
+        .override()
+        .filter(options.profile().overrides()::contains)
+        .map(
+            given ->
+                ProgramHints.call(settings.method(given.key()).orElse("set"), given)
+                    + ": "
+                    + problem.what())
+        .orElse(problem.toString());
   }
 
   /** Returns one result for each plan. */

@@ -106,11 +106,10 @@ record ProgramHints(List<String> userTexts) {
             .map(Finding::message));
   }
 
-  /** Names the method that set a value, where a message about that value names {@code -p}. */
-  static String nameCall(String message, String method, ProfileOverride given) {
+  /** The call of a method that sets a value, such as {@code clients(0)}. */
+  static String call(String method, ProfileOverride given) {
     String arguments = method.equals("set") ? "\"" + given.key() + "\", " : "";
-    String call = method + "(" + arguments + literals(given.values()) + ")";
-    return message.replace("-p " + given.source() + ":", call + ":");
+    return method + "(" + arguments + literals(given.values()) + ")";
   }
 
   String reword(String text) {

@@ -3,6 +3,9 @@ package org.etcdbench.api;
 import java.util.List;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.RunGoal;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.setting.NestedSettings;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.util.BuiltInProfiles;
 
 /** The methods that run a {@link Bench}, and which settings each of them accepts. */
@@ -15,9 +18,6 @@ enum RunMethod {
   OBSERVE("observe()"),
   COMPARE_VERSIONS("compareVersions()"),
   WORKER("runAsWorker()");
-
-  /** The number of an existing cluster's members is not known yet, and is at most this. */
-  private static final int MAX_MEMBERS = 9;
 
   private final String call;
 
@@ -33,7 +33,7 @@ enum RunMethod {
     requireTests(settings);
     requirePlacement(settings.placement());
     refuseIf(
-        settings.sets("etcd"),
+        settings.sets(NestedSettings.ETCD),
         "set(\"etcd\", ...): use etcdBinary(file) for a binary, or a key such as etcd.version");
     boolean repeats = is(RUN, PREDICT, RESUME);
     refuseIf(
@@ -55,7 +55,8 @@ enum RunMethod {
             + BuiltInProfiles.GENTLE_REQUESTS_PER_SEC
             + " requests/s, so it cannot be combined with clients, load, a higher rate, capacity() or observe(); remove one of them");
     refuseIf(
-        this == OBSERVE && (settings.sets("runs") || settings.sets("measurement.time")),
+        this == OBSERVE
+            && (settings.sets(Settings.RUNS) || settings.sets(NestedSettings.MEASUREMENT_TIME)),
         "observe() measures once, for the time that you pass to it; remove runs() and time()");
   }
 
@@ -94,20 +95,22 @@ enum RunMethod {
     }
     // a search sends an open load, so the rules of one apply to its connections and its limit
     boolean needsRate =
-        Stream.of("conns", "max-in-flight").anyMatch(settings::sets)
-            && Stream.of("clients", "rate", "load").noneMatch(settings::sets);
-    return this == CAPACITY && needsRate ? settings.withValue("rate", List.of("1")) : settings;
+        Stream.of(Settings.CONNS, Settings.MAX_IN_FLIGHT).anyMatch(settings::sets)
+            && Stream.of(Settings.CLIENTS, Settings.RATE, Settings.LOAD).noneMatch(settings::sets);
+    return this == CAPACITY && needsRate ? settings.withValue(Settings.RATE, 1.0) : settings;
   }
 
   /** With a single connection, the loss of its member would look like an outage of the cluster. */
   private static BenchSettings connectedToEveryMember(BenchSettings settings) {
-    BenchSettings spread = settings.withDefault("target", "all");
+    BenchSettings spread = settings.withDefault(Settings.TARGET, "all");
     Placement placement = settings.placement();
+    // the number of an existing cluster's members is not known yet
     String members =
         placement.isManaged()
-            ? settings.values().getOrDefault("members", List.of("1")).get(0)
-            : String.valueOf(placement.allMembers() ? MAX_MEMBERS : placement.urls().size());
-    return settings.sets("rate") ? spread.withDefault("conns", members) : spread;
+            ? settings.texts(Settings.MEMBERS).stream().findFirst().orElse("1")
+            : String.valueOf(
+                placement.allMembers() ? Scenario.MAX_MEMBERS : placement.urls().size());
+    return settings.sets(Settings.RATE) ? spread.withDefault(Settings.CONNS, members) : spread;
   }
 
   private boolean is(RunMethod... methods) {

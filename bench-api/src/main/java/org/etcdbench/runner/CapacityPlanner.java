@@ -30,6 +30,7 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioBuilder;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.SteadyLoads;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the tests of a profile into capacity searches. */
@@ -59,7 +60,8 @@ record CapacityPlanner(Experiment.Capacity asked) {
   Planned plan(Planning planning) throws InterruptedException {
     RunProfile given = planning.profile();
     // a search has no clients, so they must not limit its connections
-    RunProfile profile = given.sets("conns") ? given.withDefault("idle-conns", true) : given;
+    RunProfile profile =
+        given.sets(Settings.CONNS) ? given.withDefault(Settings.IDLE_CONNS, true) : given;
     Plan stated = planning.read(profile);
     List<String> warnings = new ArrayList<>();
     CapacityPlan search =

@@ -19,14 +19,17 @@ import org.etcdbench.core.plan.Action;
 import org.etcdbench.core.plan.DisturbEvent;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.plan.Script;
+import org.etcdbench.core.profile.ProfileOverride;
 import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.EtcdArgs;
+import org.etcdbench.core.scenario.setting.Settings;
 
 /** Plans a script of events, and checks it against the etcd versions that will run it. */
 record DisturbPlanner(Planning planning, ScriptKind kind, boolean allowQuorumLoss) {
 
   /** The smallest delay that routes peer traffic through the relay, where it can be cut. */
-  private static final String MIN_PEER_DELAY = "100us";
+  private static final ProfileOverride MIN_PEER_DELAY =
+      ProfileOverride.of(Settings.PEER_DELAY.key(), List.of("100us"));
 
   /** Starting and stopping the members of a disturbed cluster, and the audit. */
   private static final Duration DISTURB_OVERHEAD = Duration.ofSeconds(15);
@@ -96,11 +99,11 @@ record DisturbPlanner(Planning planning, ScriptKind kind, boolean allowQuorumLos
     RunProfile profile = planning.profile();
     if (planning.read(profile).forked()) {
       // the results of several processes could not be merged
-      profile = profile.without("forks").with("runs", 1);
+      profile = profile.without(Settings.FORKS).with(Settings.RUNS, 1);
     }
     Plan plan = planning.read(profile).withoutSizeRuns();
     if (script(plan).has(Action.CUT_OFF) && plan.machine().peerDelay().none()) {
-      plan = planning.read(profile.replacing("peer-delay", MIN_PEER_DELAY));
+      plan = planning.read(profile.without(Settings.PEER_DELAY).with(MIN_PEER_DELAY));
     }
     List<String> warnings = new ArrayList<>();
     DisturbPlan disturb = check(plan, warnings::add);

@@ -10,6 +10,7 @@ import org.etcdbench.core.disturb.ScriptKind;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.scenario.setting.RunKind;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.jspecify.annotations.Nullable;
 
 /** What to measure. Each kind has a row in the contract test of entry points and guards. */
@@ -147,7 +148,7 @@ public sealed interface Experiment {
 
     @Override
     public void check(RunOptions options) {
-      if (options.profile().sets("runs")) {
+      if (options.profile().sets(Settings.RUNS)) {
         throw new RunRefusedException(
             "an observation cannot be repeated, because you make the changes; remove runs, and observe for longer instead");
       }

@@ -1,5 +1,6 @@
 package org.etcdbench.runner;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -10,6 +11,10 @@ import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.PerMemberServers;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.setting.KeySpace;
+import org.etcdbench.core.scenario.setting.NestedSettings;
+import org.etcdbench.core.scenario.setting.Setting;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.util.BuiltInProfiles;
 
 /** The light load that a built-in profile puts on an existing cluster unless the user sets one. */
@@ -18,10 +23,10 @@ final class GentleLoad {
   static final int REQUESTS_PER_SEC = BuiltInProfiles.GENTLE_REQUESTS_PER_SEC;
 
   /** Long enough for a few hundred requests, the fewest that have a 99th percentile. */
-  private static final String TIME = "10s";
+  private static final Duration TIME = Duration.ofSeconds(10);
 
   /** The profile keys that set a load. */
-  static final List<String> LOAD_KEYS = List.of("load", "clients", "rate");
+  static final List<Setting<?>> LOAD_KEYS = List.of(Settings.LOAD, Settings.CLIENTS, Settings.RATE);
 
   private GentleLoad() {}
 
@@ -32,9 +37,12 @@ final class GentleLoad {
 
   /** Whether the overrides are those that {@link #plan} leaves in a result. */
   static boolean isStored(RunProfile profile) {
-    return profile.overrides().contains(ProfileOverride.parse("rate=" + REQUESTS_PER_SEC))
-        && Stream.of("conns", "measurement.time").allMatch(profile::sets)
-        && Stream.of("load", "clients", "measurement.requests").noneMatch(profile::sets);
+    return profile
+            .overrides()
+            .contains(ProfileOverride.of(Settings.RATE, (double) REQUESTS_PER_SEC))
+        && Stream.of(Settings.CONNS, NestedSettings.MEASUREMENT_TIME).allMatch(profile::sets)
+        && Stream.of(Settings.LOAD, Settings.CLIENTS, NestedSettings.MEASUREMENT_REQUESTS)
+            .noneMatch(profile::sets);
   }
 
   /**
@@ -43,12 +51,14 @@ final class GentleLoad {
    * @param members each gets one connection
    */
   static Plan plan(RunProfile profile, int members, MemberNames names) {
-    Optional<String> counted =
-        Stream.of("measurement.requests", "measurement.total").filter(profile::sets).findFirst();
+    Optional<Setting<Long>> counted =
+        Stream.of(NestedSettings.MEASUREMENT_REQUESTS, NestedSettings.MEASUREMENT_TOTAL)
+            .filter(profile::sets)
+            .findFirst();
     if (counted.isPresent()) {
       throw new RunRefusedException(
           "-p "
-              + counted.get()
+              + counted.get().key()
               + " cannot be used with the limit of "
               + REQUESTS_PER_SEC
               + " requests/s that applies to built-in profiles on an existing cluster; use -p measurement.time, set the load with -p load or -p rate, or use --saturate");
@@ -61,9 +71,11 @@ final class GentleLoad {
     if (gentle.plan(names).scenarios().stream()
         .anyMatch(test -> test.operation().endsLeasesAtOnce())) {
       // a mass expiry delays all writes, whatever the rate, and its load lasts until it is over
-      gentle = gentle.withDefault("key-space", REQUESTS_PER_SEC);
+      gentle = gentle.withDefault(Settings.KEY_SPACE, new KeySpace.Count(REQUESTS_PER_SEC));
       gentle =
-          profile.sets("measurement.time") ? gentle : gentle.withDefault("iteration-limit", "1m");
+          profile.sets(NestedSettings.MEASUREMENT_TIME)
+              ? gentle
+              : gentle.withDefault(Settings.ITERATION_LIMIT, Duration.ofMinutes(1));
     }
     Plan plan = gentle.plan(names);
     return plan.with(plan.scenarios().stream().map(GentleLoad::perRaftEntry).toList());
@@ -71,9 +83,9 @@ final class GentleLoad {
 
   private static RunProfile limited(RunProfile profile, int conns) {
     return profile
-        .with("rate", REQUESTS_PER_SEC)
-        .withDefault("conns", conns)
-        .withDefault("measurement.time", TIME);
+        .with(Settings.RATE, (double) REQUESTS_PER_SEC)
+        .withDefault(Settings.CONNS, conns)
+        .withDefault(NestedSettings.MEASUREMENT_TIME, TIME);
   }
 
   /** An operation that needs several raft entries is sent correspondingly less often. */

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.cluster.existing.OtherKeys;
 import org.etcdbench.core.profile.MemberNames;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.scenario.setting.StatedValue;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.core.util.Words;
@@ -81,12 +82,12 @@ public final class LoadConsent {
       return Optional.empty();
     }
     int members = Math.max(ASSUMED_MEMBERS, endpoints);
-    RunProfile profile = given.replacing("members", members);
+    RunProfile profile = given.replacing(Settings.MEMBERS, members);
     // any target may be the name of a member
     MemberNames names =
         new MemberNames(
             given.statedValues().stream()
-                .filter(value -> value.name().equals("target"))
+                .filter(value -> value.setting().equals(Settings.TARGET))
                 .map(StatedValue::text)
                 .toList(),
             0);

@@ -5,7 +5,8 @@ import java.util.List;
 import org.etcdbench.core.disturb.ObserveBenchmark;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.run.benchmark.LoadFootprint;
-import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.core.scenario.setting.NestedSettings;
+import org.etcdbench.core.scenario.setting.Settings;
 
 /** Plans a steady load on an existing cluster, which lasts for {@code length}. */
 record ObservePlanner(Duration length) {
@@ -30,10 +31,10 @@ record ObservePlanner(Duration length) {
   /** Sets the profile keys on which the write estimate of an observation depends. */
   RunProfile adapt(RunProfile profile) {
     return profile
-        .replacing("runs", 1)
-        .replacing("warmup.iterations", 0)
-        .replacing("measurement.iterations", 1)
-        .replacing("measurement.time", Durations.format(length))
-        .replacing("iteration-limit", Durations.format(length.plusMinutes(1)));
+        .replacing(Settings.RUNS, 1)
+        .replacing(NestedSettings.WARMUP_ITERATIONS, 0)
+        .replacing(NestedSettings.MEASUREMENT_ITERATIONS, 1)
+        .replacing(NestedSettings.MEASUREMENT_TIME, length)
+        .replacing(Settings.ITERATION_LIMIT, length.plusMinutes(1));
   }
 }

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.scenario.MemberDelays;
 import org.etcdbench.core.scenario.WhatIf;
+import org.etcdbench.core.scenario.setting.Settings;
 
 /**
  * Warns of a simulated delay that no member gets. Unlike other lists, a list of delays describes
@@ -21,7 +22,8 @@ final class OverriddenDelays {
   static List<String> warnings(Plan plan, List<String> givenKeys) {
     WhatIf whatIf = plan.machine().whatIf();
     return Stream.of(
-            Map.entry("sync-delay", whatIf.syncDelay()), Map.entry("distance", whatIf.distance()))
+            Map.entry(Settings.SYNC_DELAY.key(), whatIf.syncDelay()),
+            Map.entry(Settings.DISTANCE.key(), whatIf.distance()))
         .filter(delays -> givenKeys.contains(delays.getKey()))
         .flatMap(
             delays ->

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.run.benchmark.LoadFootprint;
+import org.etcdbench.core.scenario.setting.Settings;
 
 /**
  * What the planners of all experiments share: the request, and its profile as the site needs it.
@@ -26,7 +27,9 @@ record Planning(
   }
 
   RunProfile sized(RunProfile profile) {
-    return existing().map(there -> profile.replacing("members", there.size())).orElse(profile);
+    return existing()
+        .map(there -> profile.replacing(Settings.MEMBERS, there.size()))
+        .orElse(profile);
   }
 
   MemberNames names() {

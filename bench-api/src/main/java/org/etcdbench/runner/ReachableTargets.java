@@ -16,33 +16,33 @@ import org.etcdbench.core.run.checks.LearnerChecks;
 import org.etcdbench.core.scenario.PerMemberServers;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.setting.Settings;
 
 /**
  * Matches the targets of tests against the members that have an endpoint. Load is never sent to a
  * URL from the member list, because the user did not name it.
  */
 record ReachableTargets(ExistingMembers cluster) {
-  private static final String KEY = "target";
 
   /**
    * The role to use for every test, if a built-in profile has a target that no endpoint serves. All
    * endpoints then have the other role, so the tests that can run as written keep their members.
    */
   private Optional<Target> substitute(RunProfile profile) {
-    if (!isPartial() || profile.sets(KEY) || !profile.isBuiltIn()) {
+    if (!isPartial() || profile.sets(Settings.TARGET) || !profile.isBuiltIn()) {
       return Optional.empty();
     }
     Plan asWritten =
         profile
             .withOverrides(List.of())
-            .with("members", cluster.size())
+            .with(Settings.MEMBERS, cluster.size())
             .plan(cluster.memberNames());
     return unreachable(asWritten).flatMap(missing -> reachableRole());
   }
 
   /** The profile, with another target if it is built in and cannot run as written. */
   RunProfile adapt(RunProfile profile) {
-    return substitute(profile).map(role -> profile.with(KEY, role.label())).orElse(profile);
+    return substitute(profile).map(role -> profile.with(Settings.TARGET, role)).orElse(profile);
   }
 
   /** The warning that {@link #adapt} changes this profile; empty if it does not. */

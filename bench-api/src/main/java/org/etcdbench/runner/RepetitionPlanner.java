@@ -17,13 +17,11 @@ import org.etcdbench.core.run.benchmark.Estimate;
 import org.etcdbench.core.run.benchmark.LoadFootprint;
 import org.etcdbench.core.run.benchmark.RepeatedBenchmark;
 import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.util.Units;
 
 /** Plans a run that has a goal or continues a result. */
 final class RepetitionPlanner {
-
-  private static final String RUNS = "runs";
-  private static final String WARMUP = "generator-warmup";
 
   private final Experiment.Run asked;
   private final RunProfile profile;
@@ -57,7 +55,7 @@ final class RepetitionPlanner {
   }
 
   private Plan withRuns(RunProfile of, int runs) {
-    return plans.apply(of.replacing(RUNS, runs)).withoutSizeRuns();
+    return plans.apply(of.replacing(Settings.RUNS, runs)).withoutSizeRuns();
   }
 
   private int fitting(RunGoal goal, boolean existing) {
@@ -166,7 +164,8 @@ final class RepetitionPlanner {
     RunSchedule schedule = new RunSchedule(asked.goal(), bounds, session.time());
     return new RepeatedBenchmark(
             withEveryRepetition(profile),
-            withEveryRepetition(profile.replacing(WARMUP, "0s")),
+            withEveryRepetition(
+                profile.replacing(Settings.GENERATOR_WARMUP, Optional.of(Duration.ZERO))),
             source(),
             schedule.timing(session),
             asked.resumed().map(Resumption::stored))

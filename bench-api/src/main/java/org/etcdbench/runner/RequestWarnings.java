@@ -9,6 +9,7 @@ import java.util.Set;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.scenario.setting.RunKind;
+import org.etcdbench.core.scenario.setting.Settings;
 
 /** Warns of the parts of a request that will have no effect: its settings and its targets. */
 record RequestWarnings(Experiment experiment, RunOptions options) {
@@ -41,7 +42,7 @@ record RequestWarnings(Experiment experiment, RunOptions options) {
   /** A job's profile as the user gave it. Asking for the gentle load replaces the file's load. */
   private RunProfile given(Job job, int index) {
     if (job.gentle()) {
-      return options.profile().withDefault("rate", GentleLoad.REQUESTS_PER_SEC);
+      return options.profile().withDefault(Settings.RATE, (double) GentleLoad.REQUESTS_PER_SEC);
     }
     return experiment.variants().isEmpty()
         ? options.profile()
@@ -53,7 +54,7 @@ record RequestWarnings(Experiment experiment, RunOptions options) {
     if (plan.source().objectives().isEmpty()) {
       return List.of();
     }
-    if (job.gentle() && options.profile().isBuiltIn() && !options.profile().sets("slo")) {
+    if (job.gentle() && options.profile().isBuiltIn() && !options.profile().sets(Settings.SLO)) {
       return List.of(
           "The profile's targets cannot be checked, because its load is reduced; add --saturate");
     }

@@ -19,6 +19,7 @@ import org.etcdbench.core.result.ResumedStop;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.run.benchmark.PlannedRuns.ExtraRuns;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.verdict.RunEnding;
 import org.etcdbench.report.compare.ResumedStops;
 import org.jspecify.annotations.Nullable;
@@ -101,7 +102,7 @@ public final class Resumption {
   Experiment complete(Experiment asked, RunProfile profile) {
     boolean inherits =
         asked.goal().isEmpty()
-            && !profile.sets("runs")
+            && !profile.sets(Settings.RUNS)
             && stored.status() != BenchResult.Status.COMPLETE;
     return inherits ? new Experiment.Run(stored.profile().runGoal(), asked.resumed()) : asked;
   }
@@ -115,10 +116,11 @@ public final class Resumption {
   }
 
   RunProfile withStoredOverrides(RunProfile asked) {
+    List<String> askedKeys = asked.overrides().stream().map(ProfileOverride::key).toList();
     List<ProfileOverride> kept =
         stored.profile().overrides().stream()
             .map(text -> RunRefusedException.checked(() -> ProfileOverride.parse(text)))
-            .filter(override -> !asked.sets(override.key()))
+            .filter(override -> !askedKeys.contains(override.key()))
             .toList();
     Set<String> implied = new HashSet<>(asked.impliedKeys());
     kept.forEach(override -> implied.add(override.key()));

@@ -11,6 +11,7 @@ import org.etcdbench.core.run.Session;
 import org.etcdbench.core.run.benchmark.Benchmark;
 import org.etcdbench.core.run.benchmark.Estimate;
 import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.core.scenario.setting.Settings;
 
 /** Plans the tests of a profile for one result. */
 record RunPlanner(Experiment.Run given, Planning planning) {
@@ -78,7 +79,7 @@ record RunPlanner(Experiment.Run given, Planning planning) {
     }
     int members = planning.existing().orElseThrow().size();
     return planning.withOwnTests(
-        GentleLoad.plan(profile.without("rate"), members, planning.names()));
+        GentleLoad.plan(profile.without(Settings.RATE), members, planning.names()));
   }
 
   private Planned repeated(Experiment.Run asked, Plan plan, boolean gentle)

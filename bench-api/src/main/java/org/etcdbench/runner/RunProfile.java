@@ -1,16 +1,19 @@
 package org.etcdbench.runner;
 
+import static org.etcdbench.runner.RunRefusedException.checked;
+
 import com.google.common.collect.Sets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.access.AccessSettings;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.profile.MemberNames;
-import org.etcdbench.core.profile.ProfileException;
 import org.etcdbench.core.profile.ProfileOverride;
 import org.etcdbench.core.profile.Profiles;
+import org.etcdbench.core.scenario.setting.Setting;
 import org.etcdbench.core.scenario.setting.StatedValue;
 import org.etcdbench.core.util.BuiltInProfiles;
 
@@ -34,12 +37,12 @@ public record RunProfile(
    * @param overrides in the form of {@code -p}: {@code name=value,value}
    */
   public static RunProfile read(Path file, List<String> overrides) {
-    try {
-      List<ProfileOverride> parsed = overrides.stream().map(ProfileOverride::parse).toList();
-      return new RunProfile(file.toString(), Profiles.text(file), parsed, Set.of());
-    } catch (ProfileException | IllegalArgumentException e) {
-      throw RunRefusedException.because(e);
-    }
+    List<ProfileOverride> parsed = parsed(overrides);
+    return new RunProfile(file.toString(), checked(() -> Profiles.text(file)), parsed, Set.of());
+  }
+
+  private static List<ProfileOverride> parsed(List<String> overrides) {
+    return checked(() -> overrides.stream().map(ProfileOverride::parse).toList());
   }
 
   /**
@@ -48,56 +51,51 @@ public record RunProfile(
    * @param others in the form of {@code -p}
    */
   public RunProfile withOverrides(List<String> others) {
-    return new RunProfile(
-        fileName,
-        text,
-        RunRefusedException.checked(() -> others.stream().map(ProfileOverride::parse).toList()),
-        Set.of());
+    return new RunProfile(fileName, text, parsed(others), Set.of());
   }
 
   /** Adds an implied override. Setting a key twice is reported when the plan is read. */
-  RunProfile with(String key, Object value) {
-    ProfileOverride added = ProfileOverride.parse(key + "=" + value);
+  <T> RunProfile with(Setting<T> setting, T value) {
+    return with(ProfileOverride.of(setting, value));
+  }
+
+  RunProfile with(ProfileOverride added) {
     return new RunProfile(
         fileName,
         text,
         Stream.concat(overrides.stream(), Stream.of(added)).toList(),
-        Sets.union(impliedKeys, Set.of(key)));
+        Sets.union(impliedKeys, Set.of(added.key())));
   }
 
   /** Adds an override unless the user has set that key. */
-  RunProfile withDefault(String key, Object value) {
-    return sets(key) ? this : with(key, value);
+  <T> RunProfile withDefault(Setting<T> setting, T value) {
+    return sets(setting) ? this : with(setting, value);
   }
 
   /** Sets a key whether or not the user has set it. */
-  RunProfile replacing(String key, Object value) {
-    return without(key).with(key, value);
+  <T> RunProfile replacing(Setting<T> setting, T value) {
+    return without(setting).with(setting, value);
   }
 
-  RunProfile without(String key) {
+  RunProfile without(Setting<?> setting) {
     return new RunProfile(
         fileName,
         text,
-        overrides.stream().filter(one -> !one.key().equals(key)).toList(),
+        overrides.stream().filter(one -> !one.key().equals(setting.key())).toList(),
         impliedKeys);
   }
 
-  boolean sets(String key) {
-    return overrides.stream().anyMatch(override -> override.key().equals(key));
+  boolean sets(Setting<?> setting) {
+    return overrides.stream().anyMatch(override -> override.key().equals(setting.key()));
   }
 
   /** Whether the user named this key in an override. */
-  boolean states(String key) {
-    return sets(key) && !impliedKeys.contains(key);
+  boolean states(Setting<?> setting) {
+    return sets(setting) && !impliedKeys.contains(setting.key());
   }
 
   Plan plan(MemberNames names) {
-    try {
-      return Profiles.parse(fileName, text, overrides, names);
-    } catch (ProfileException | IllegalArgumentException e) {
-      throw RunRefusedException.because(e);
-    }
+    return checked(() -> Profiles.parse(fileName, text, overrides, names));
   }
 
   /** Whether the text is that of a built-in profile. */
@@ -108,19 +106,16 @@ public record RunProfile(
   }
 
   List<StatedValue> statedValues() {
-    try {
-      return Profiles.statedValues(fileName, text, overrides);
-    } catch (ProfileException e) {
-      throw RunRefusedException.because(e);
-    }
+    return checked(() -> Profiles.statedValues(fileName, text, overrides));
+  }
+
+  /** The members' flags and variables that have several values, by override key. */
+  public Map<String, List<String>> settingsInTurn() {
+    return checked(() -> Profiles.settingsInTurn(fileName, text, overrides));
   }
 
   /** Reads the {@code access} section, refusing keys that apply only to managed members. */
-  AccessSettings access() {
-    try {
-      return Profiles.access(fileName, text, overrides);
-    } catch (ProfileException | IllegalArgumentException e) {
-      throw RunRefusedException.because(e);
-    }
+  public AccessSettings access() {
+    return checked(() -> Profiles.access(fileName, text, overrides));
   }
 }

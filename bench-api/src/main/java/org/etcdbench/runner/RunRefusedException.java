@@ -1,7 +1,10 @@
 package org.etcdbench.runner;
 
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.etcdbench.cluster.ClusterException;
+import org.etcdbench.core.profile.Problem;
+import org.etcdbench.core.profile.ProfileException;
 
 /** The request is invalid, and nothing was started. The message says how to correct it. */
 public final class RunRefusedException extends IllegalArgumentException {
@@ -10,6 +13,16 @@ public final class RunRefusedException extends IllegalArgumentException {
 
   RunRefusedException(String message) {
     super(message);
+  }
+
+  /** The message, with each problem of an invalid profile in the caller's words. */
+  public String message(Function<Problem, String> wording) {
+    if (getCause() instanceof RunRefusedException earlier) {
+      return earlier.message(wording);
+    }
+    return getCause() instanceof ProfileException invalid
+        ? invalid.message(wording)
+        : String.valueOf(getMessage());
   }
 
   /** Returns a copy with another message, for a caller whose users have other means. */

@@ -102,16 +102,20 @@ final class UnusedSettings {
   }
 
   private boolean ignores(RunKind kind, StatedValue value) {
-    return !value.setting().isAppliedBy(kind)
-        && switch (value.name()) {
-          // see DisturbPlan.runs
-          case "runs" -> kind != RunKind.EVENTS || value.origin() != Origin.OVERRIDE;
-          // this value asks for nothing, and refusals advise it
-          case "member-cpus" -> CpuShare.parse(value.text()) != CpuShare.Rule.SHARED;
-          // the planner has a more precise warning
-          case "pairing" -> plan.machine().pairing() != Pairing.SIDE_BY_SIDE;
-          default -> true;
-        };
+    Setting<?> setting = value.setting();
+    if (setting.isAppliedBy(kind)) {
+      return false;
+    }
+    if (setting.equals(Settings.RUNS)) {
+      // see DisturbPlan.runs
+      return kind != RunKind.EVENTS || value.origin() != Origin.OVERRIDE;
+    }
+    if (setting.equals(Settings.MEMBER_CPUS)) {
+      // this value asks for nothing, and refusals advise it
+      return Settings.MEMBER_CPUS.parse(value.text()) != CpuShare.Rule.SHARED;
+    }
+    // the planner has a more precise warning
+    return !setting.equals(Settings.PAIRING) || plan.machine().pairing() != Pairing.SIDE_BY_SIDE;
   }
 
   private boolean isUnused(StatedValue value) {

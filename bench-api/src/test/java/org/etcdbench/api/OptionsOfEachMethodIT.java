@@ -275,7 +275,10 @@ class OptionsOfEachMethodIT {
                     planned.launch.options().site() instanceof Site.Local local
                         && binary.equals(local.etcd().binary()))
             .refusedBy(Where.EXISTING, COMPARE_VERSIONS),
-        Option.of("pprof", bench -> bench.saveTo(folder).pprof(), planned -> planned.launch.pprof())
+        Option.of(
+                "pprof",
+                bench -> bench.saveTo(folder).pprof(),
+                planned -> planned.launch.settings().pprof())
             .refusedBy(Where.EXISTING, CAPACITY, DISTURB));
   }
 

@@ -15,6 +15,7 @@ import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.ResultParts;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -134,8 +135,8 @@ class ReachableTargetsTest {
     int size = targets.cluster().size();
     return GentleLoad.plan(
         TestProfiles.builtIn("kubernetes", "api-servers=members")
-            .without("members")
-            .with("members", size),
+            .without(Settings.MEMBERS)
+            .with(Settings.MEMBERS, size),
         size,
         targets.cluster().memberNames());
   }

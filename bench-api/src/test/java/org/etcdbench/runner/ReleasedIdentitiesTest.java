@@ -20,6 +20,7 @@ import org.etcdbench.core.result.Fingerprint;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.util.BuiltInProfiles;
 import org.etcdbench.report.compare.RowLabels;
 import org.etcdbench.testing.contract.ApiList;
@@ -67,7 +68,7 @@ class ReleasedIdentitiesTest {
   }
 
   private static List<Scenario> searches(RunProfile profile) {
-    RunProfile targeted = profile.with("slo", Slo.parse("p50<1s").text());
+    RunProfile targeted = profile.with(Settings.SLO, Slo.parse("p50<1s"));
     return new CapacityPlanner(new Experiment.Capacity(Effort.QUICK, null, 500.0))
         .searches(plan(targeted), InFlightLimits.of(targeted), warning -> {})
         .plan()

@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.ProfileOverride;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.util.BuiltInProfiles;
 
 /** Profiles and plans for tests. */
@@ -18,7 +19,7 @@ final class TestProfiles {
   }
 
   static RunProfile builtIn(String name, String... overrides) {
-    return of(BuiltInProfiles.text(name).orElseThrow(), overrides).with("members", 3);
+    return of(BuiltInProfiles.text(name).orElseThrow(), overrides).with(Settings.MEMBERS, 3);
   }
 
   static Plan plan(String text, String... overrides) {

@@ -7,6 +7,7 @@ import java.util.Set;
 import org.etcdbench.core.capacity.Effort;
 import org.etcdbench.core.plan.EtcdSecurity;
 import org.etcdbench.core.profile.MemberNames;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.util.BuiltInProfiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -112,7 +113,7 @@ class UnusedSettingsTest {
   @Test
   void anInvalidValueThatTheRunnerReplacesIsNamedAndNotRefused() {
     RunProfile profile = TestProfiles.of("{ members: 12, scenarios: [{ operation: put }] }");
-    Job job = new Job("test", profile.with("members", 3).plan(MemberNames.ours()), LOCAL);
+    Job job = new Job("test", profile.with(Settings.MEMBERS, 3).plan(MemberNames.ours()), LOCAL);
 
     assertThat(new UnusedSettings(profile, false, RUN, job).warnings())
         .singleElement()
@@ -122,7 +123,7 @@ class UnusedSettingsTest {
 
   @Test
   void anImpliedOverrideGetsNoWarning() {
-    assertThat(warnings(SEARCH, builtIn("writes").with("runs", 3))).isEmpty();
+    assertThat(warnings(SEARCH, builtIn("writes").with(Settings.RUNS, 3))).isEmpty();
   }
 
   @Test

@@ -214,7 +214,9 @@ final class Cli {
       }
       if (refused) {
         err.println(
-            new TypedOptions(command.getParseResult()).nameIn(String.valueOf(e.getMessage())));
+            e instanceof RunRefusedException run
+                ? run.message(new TypedOptions(command.getParseResult())::describe)
+                : e.getMessage());
         DiagnoseHint.of(command, surroundings.screen().program()).ifPresent(err::println);
         nearMiss(command.getCommandSpec(), result.originalArgs()).ifPresent(err::println);
         return ExitCode.USAGE;

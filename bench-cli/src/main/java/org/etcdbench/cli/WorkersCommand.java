@@ -18,9 +18,6 @@ import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.options.ClientUrls;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.cli.options.ShippedProfiles;
-import org.etcdbench.core.profile.ProfileException;
-import org.etcdbench.core.profile.ProfileOverride;
-import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.text.TextFile;
 import org.etcdbench.core.util.ShellWords;
@@ -177,13 +174,10 @@ final class WorkersCommand implements Runnable {
     String[] args = arguments(file.toString()).toArray(String[]::new);
     ParseResult job = Commands.neededBy(surroundings, args).parseArgs(args).subcommand();
     List<String> overrides = job.matchedOptionValue("-p", List.of());
-    try {
-      Profiles.access(file, overrides.stream().map(ProfileOverride::parse).toList());
-    } catch (ProfileException | IllegalArgumentException e) {
-      throw new UsageException(String.valueOf(e.getMessage()));
-    }
+    RunProfile chosen = RunProfile.read(file, overrides);
+    var unused = chosen.access();
     if (command.equals("run") || job.hasMatchedOption("--observe")) {
-      requireConsent(job, RunProfile.read(file, overrides), builtIn);
+      requireConsent(job, chosen, builtIn);
     }
   }
 

@@ -31,6 +31,7 @@ import org.etcdbench.cli.run.RunSession;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.imports.benchmark.Flag;
 import org.etcdbench.imports.benchmark.Subcommand;
 import org.etcdbench.runner.Experiment;
@@ -287,10 +288,10 @@ public final class BenchmarkCommand implements Callable<Integer> {
     profile.set(cluster);
     if (cluster.existing() && cluster.safety().stopIf().isEmpty()) {
       // the advice after a stop reads the limit from the overrides
-      profile.set("stop-if", "--stop-if", setup.stopIf());
+      profile.set(Settings.STOP_IF, "--stop-if", setup.stopIf());
     }
     if (!setup.compares() && usesOnlyQuickCompiler()) {
-      profile.set("generator-warmup", "", List.of(SHORT_WARMUP));
+      profile.set(Settings.GENERATOR_WARMUP, "", List.of(SHORT_WARMUP));
     }
     return profile.read();
   }

@@ -12,6 +12,9 @@ import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.IterationLength;
+import org.etcdbench.core.scenario.setting.NestedSettings;
+import org.etcdbench.core.scenario.setting.Setting;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.imports.benchmark.Flag;
 import org.etcdbench.imports.benchmark.Subcommand;
@@ -25,12 +28,12 @@ record LoadFlags(Arguments arguments, Setup setup, Consumer<String> notes) {
   private static final Duration COMPARED_TIME = Duration.ofMillis(3500);
 
   /** Adds the target, the load and the length to a test. */
-  void addTo(Map<String, String> test) {
+  void addTo(Map<Setting<?>, Object> test) {
     addTo(test, Duration.ZERO);
   }
 
   /** Like {@link #addTo(Map)}, with the least time for which a comparison of sizes measures. */
-  void addTo(Map<String, String> test, Duration leastCompared) {
+  void addTo(Map<Setting<?>, Object> test, Duration leastCompared) {
     long conns = arguments.number(Flag.CONNS, 1, ClosedLoad.MAX);
     long clients = arguments.number(Flag.CLIENTS, 1, ClosedLoad.MAX);
     Flag rateFlag = arguments.subcommand() == Subcommand.WATCH ? Flag.PUT_RATE : Flag.RATE;
@@ -52,15 +55,15 @@ record LoadFlags(Arguments arguments, Setup setup, Consumer<String> notes) {
       return;
     }
     addRate(test, totalFlag(), rate);
-    test.put("conns", Long.toString(used));
-    test.put("max-in-flight", Long.toString(clients));
+    test.put(Settings.CONNS, used);
+    test.put(Settings.MAX_IN_FLIGHT, clients);
   }
 
   private Flag totalFlag() {
     return arguments.subcommand() == Subcommand.WATCH ? Flag.PUT_TOTAL : Flag.TOTAL;
   }
 
-  void addTarget(Map<String, String> test, long conns) {
+  void addTarget(Map<Setting<?>, Object> test, long conns) {
     boolean leader = arguments.isSet(Flag.TARGET_LEADER);
     if (!leader && conns == 1 && !setup.existing()) {
       notes.accept(
@@ -75,14 +78,14 @@ record LoadFlags(Arguments arguments, Setup setup, Consumer<String> notes) {
               + setup.endpoints()
               + " and as many --clients to use all");
     }
-    test.put("target", leader ? "leader" : "all");
+    test.put(Settings.TARGET, leader ? "leader" : "all");
   }
 
-  void addClosed(Map<String, String> test, long conns, long clients, Duration leastCompared) {
+  void addClosed(Map<Setting<?>, Object> test, long conns, long clients, Duration leastCompared) {
     long total = arguments.number(totalFlag(), 1, MAX_TOTAL);
-    test.put("load", conns + "/" + clients);
+    test.put(Settings.LOAD, conns + "/" + clients);
     if (conns > clients) {
-      test.put("idle-conns", "true");
+      test.put(Settings.IDLE_CONNS, "true");
     }
     if (setup.compares()) {
       Duration time = Comparators.max(COMPARED_TIME, leastCompared);
@@ -92,7 +95,7 @@ record LoadFlags(Arguments arguments, Setup setup, Consumer<String> notes) {
               + " s after a warm-up, instead of "
               + totalFlag().option()
               + " requests, so that the sizes can be loaded at the same time");
-      test.put("measurement", length("time", Durations.format(time)));
+      test.put(NestedSettings.MEASUREMENT, length("time", Durations.format(time)));
       return;
     }
     if (total < clients) {
@@ -106,11 +109,11 @@ record LoadFlags(Arguments arguments, Setup setup, Consumer<String> notes) {
               + " is "
               + total);
     }
-    test.put("measurement", length("total", Long.toString(total)));
+    test.put(NestedSettings.MEASUREMENT, length("total", Long.toString(total)));
   }
 
   /** The original skips the requests that it cannot send in time, which hides a stall. */
-  void addRate(Map<String, String> test, Flag totalFlag, long rate) {
+  void addRate(Map<Setting<?>, Object> test, Flag totalFlag, long rate) {
     long total = arguments.number(totalFlag, 1, MAX_TOTAL);
     Duration time = Duration.ofMillis(LongMath.divide(total * 1000, rate, RoundingMode.CEILING));
     if (time.compareTo(IterationLength.Time.SHORTEST) < 0 || time.compareTo(Plan.LONGEST_RUN) > 0) {
@@ -123,8 +126,8 @@ record LoadFlags(Arguments arguments, Setup setup, Consumer<String> notes) {
               + ", got: "
               + Durations.format(time));
     }
-    test.put("rate", Long.toString(rate));
-    test.put("measurement", length("time", Durations.format(time)));
+    test.put(Settings.RATE, rate);
+    test.put(NestedSettings.MEASUREMENT, length("time", Durations.format(time)));
     notes.accept(
         totalFlag.option()
             + " becomes "

@@ -9,6 +9,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.core.scenario.setting.NestedSettings;
+import org.etcdbench.core.scenario.setting.Setting;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.imports.benchmark.Flag;
 import org.etcdbench.imports.benchmark.TxnMixed;
@@ -26,7 +29,7 @@ record MixedFlags(Arguments arguments, Setup setup, Consumer<String> notes) {
   private static final BigDecimal PERCENT = BigDecimal.valueOf(100);
 
   /** Returns a test without its load and without the settings of the keys that it writes. */
-  Map<String, String> test() {
+  Map<Setting<?>, Object> test() {
     BigDecimal ratio = ratio();
     BigDecimal readPct =
         PERCENT.multiply(ratio).divide(BigDecimal.ONE.add(ratio), new MathContext(12));
@@ -37,11 +40,11 @@ record MixedFlags(Arguments arguments, Setup setup, Consumer<String> notes) {
       calls.add(call("list", readPct) + ", consistency: " + consistency + range(limit));
     }
     calls.add(call("put", PERCENT.subtract(readPct)));
-    Map<String, String> test = new LinkedHashMap<>();
-    test.put("mix-name", JsonText.quoted(TxnMixed.name(arguments::text)));
-    test.put("in-txn", "true");
+    Map<Setting<?>, Object> test = new LinkedHashMap<>();
+    test.put(Settings.MIX_NAME, JsonText.quoted(TxnMixed.name(arguments::text)));
+    test.put(Settings.IN_TXN, "true");
     test.put(
-        "mix",
+        NestedSettings.MIX,
         calls.stream().map(call -> "\n      - { " + call + " }").collect(Collectors.joining()));
     return test;
   }

@@ -7,6 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.scenario.setting.NestedSettings;
+import org.etcdbench.core.scenario.setting.Setting;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.util.ShellWords;
 import org.etcdbench.imports.benchmark.Flag;
 import org.etcdbench.imports.benchmark.Subcommand;
@@ -16,17 +19,17 @@ public record NearMisses(String program) {
   private static final Set<String> WITH_PROFILE = Set.of("run", "capacity", "disturb");
 
   /** The profile key with the same meaning as a flag. */
-  private static final Map<Flag, String> KEYS =
+  private static final Map<Flag, Setting<?>> KEYS =
       Map.of(
-          Flag.CONNS, "conns",
-          Flag.CLIENTS, "clients",
-          Flag.TOTAL, "measurement.total",
-          Flag.RATE, "rate",
-          Flag.KEY_SIZE, "key-size",
-          Flag.VAL_SIZE, "value-size",
-          Flag.KEY_SPACE_SIZE, "key-space",
-          Flag.LIMIT, "limit",
-          Flag.CONSISTENCY, "consistency");
+          Flag.CONNS, Settings.CONNS,
+          Flag.CLIENTS, Settings.CLIENTS,
+          Flag.TOTAL, NestedSettings.MEASUREMENT_TOTAL,
+          Flag.RATE, Settings.RATE,
+          Flag.KEY_SIZE, Settings.KEY_SIZE,
+          Flag.VAL_SIZE, Settings.VALUE_SIZE,
+          Flag.KEY_SPACE_SIZE, Settings.KEY_SPACE,
+          Flag.LIMIT, Settings.LIMIT,
+          Flag.CONSISTENCY, Settings.CONSISTENCY);
 
   /** The profile setting with the same meaning as a switch. */
   private static final Map<Flag, String> SETTINGS =
@@ -101,7 +104,7 @@ public record NearMisses(String program) {
   private static String override(String setting) {
     String[] parts = setting.split("=", 2);
     String name = parts[0].equals("requests") ? Flag.TOTAL.label() : parts[0].replace('_', '-');
-    Optional<String> key = Flag.labelled(name).map(KEYS::get);
+    Optional<String> key = Flag.labelled(name).map(KEYS::get).map(Setting::key);
     if (parts.length < 2 || key.isEmpty()) {
       return setting;
     }

@@ -3,6 +3,7 @@ package org.etcdbench.cli.benchmark;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.etcdbench.core.scenario.setting.Setting;
 import org.etcdbench.report.write.JsonText;
 
 /** Writes the profile that runs a command's tests. */
@@ -14,7 +15,7 @@ final class ProfileWriter {
    *
    * @param tests the scenario keys of each test, with their values in YAML
    */
-  static String write(String name, Setup setup, List<Map<String, String>> tests) {
+  static String write(String name, Setup setup, List<Map<Setting<?>, Object>> tests) {
     StringBuilder text = new StringBuilder("name: " + name + "\nruns: " + setup.runs() + "\n");
     if (setup.existing()) {
       text.append("stop-if: ")
@@ -33,13 +34,13 @@ final class ProfileWriter {
             ? "fresh-members: repetition\nwarmup: { iterations: 1, time: 400ms }\n"
             : "warmup: { iterations: 0 }\n");
     text.append("iteration-limit: 7h\nscenarios:\n");
-    for (Map<String, String> test : tests) {
+    for (Map<Setting<?>, Object> test : tests) {
       text.append(
           test.entrySet().stream()
               .map(
                   entry ->
-                      entry.getKey()
-                          + (entry.getValue().startsWith("\n") ? ":" : ": ")
+                      entry.getKey().key()
+                          + (entry.getValue().toString().startsWith("\n") ? ":" : ": ")
                           + entry.getValue())
               .collect(Collectors.joining("\n    ", "  - ", "\n")));
     }

@@ -7,6 +7,9 @@ import java.util.function.Consumer;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.setting.NestedSettings;
+import org.etcdbench.core.scenario.setting.Setting;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.imports.benchmark.Flag;
 import org.etcdbench.report.write.JsonText;
 
@@ -25,7 +28,7 @@ record RangeFlags(Arguments arguments, Setup setup, Consumer<String> notes) {
   }
 
   /** Returns a test without its load. */
-  Map<String, String> test() {
+  Map<Setting<?>, Object> test() {
     List<String> operands = arguments.operands();
     boolean prefix = arguments.isSet(Flag.PREFIX);
     String key = operands.isEmpty() ? "" : operands.get(0);
@@ -40,22 +43,22 @@ record RangeFlags(Arguments arguments, Setup setup, Consumer<String> notes) {
     }
     boolean several = prefix || !end.isEmpty();
     Operation operation = operation(several);
-    Map<String, String> test = new LinkedHashMap<>();
-    test.put("operation", operation.label());
-    test.put("consistency", consistency(arguments).label());
+    Map<Setting<?>, Object> test = new LinkedHashMap<>();
+    test.put(Settings.OPERATION, operation.label());
+    test.put(Settings.CONSISTENCY, consistency(arguments).label());
     if (!setup.existing()) {
       addOwnKey(test, operation, several);
       return test;
     }
     test.put(
-        "existing-keys",
+        NestedSettings.EXISTING_KEYS,
         (prefix ? "{ prefix: " : "{ key: ")
             + JsonText.quoted(key)
             + (end.isEmpty() ? "" : ", end: " + JsonText.quoted(end))
             + " }");
     long limit = operation == Operation.LIST_ALL ? Flag.PAGE_KEYS : limit(several, operation);
     if (limit > 0) {
-      test.put("limit", Long.toString(limit));
+      test.put(Settings.LIMIT, limit);
     }
     return test;
   }
@@ -85,14 +88,14 @@ record RangeFlags(Arguments arguments, Setup setup, Consumer<String> notes) {
   }
 
   /** etcd's performance page puts the key before it is read. */
-  private void addOwnKey(Map<String, String> test, Operation operation, boolean several) {
+  private void addOwnKey(Map<Setting<?>, Object> test, Operation operation, boolean several) {
     if (several) {
       throw new UsageException(
           "members that --members starts have none of your keys; to read a range of generated keys, run: etcd-bench run writes -p operation="
               + operation.label());
     }
-    test.put("value-size", Integer.toString(Translator.USUAL_VALUE_BYTES));
-    test.put("key-space", "1");
+    test.put(Settings.VALUE_SIZE, Translator.USUAL_VALUE_BYTES);
+    test.put(Settings.KEY_SPACE, "1");
     notes.accept(
         "New members are empty, so the reads get a generated key with a "
             + Translator.USUAL_VALUE_BYTES

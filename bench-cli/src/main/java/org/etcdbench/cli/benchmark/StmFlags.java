@@ -6,6 +6,8 @@ import java.util.function.Consumer;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.Stm;
+import org.etcdbench.core.scenario.setting.Setting;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.imports.benchmark.Flag;
 
@@ -26,7 +28,7 @@ record StmFlags(Arguments arguments, LoadFlags load, Consumer<String> notes) {
 
   private static final int PERCENT = 100;
 
-  Map<String, String> test() {
+  Map<Setting<?>, Object> test() {
     long keySpace = arguments.number(Flag.KEYS, 1, LoadFlags.MAX_TOTAL);
     int keys = (int) arguments.number(Flag.KEYS_PER_TXN, 0, Stm.MAX_KEYS);
     if (keys > keySpace) {
@@ -42,17 +44,17 @@ record StmFlags(Arguments arguments, LoadFlags load, Consumer<String> notes) {
     if (stm.writes() == 0) {
       notes.accept(nothingWritten(keys, writePct));
     }
-    Map<String, String> test = new LinkedHashMap<>();
-    test.put("operation", "stm");
-    test.put("stm-keys", Integer.toString(stm.keys()));
-    test.put("stm-writes", Integer.toString(stm.writes()));
-    test.put("stm-isolation", stm.isolation().label());
-    test.put("stm-locker", stm.locker().label());
+    Map<Setting<?>, Object> test = new LinkedHashMap<>();
+    test.put(Settings.OPERATION, "stm");
+    test.put(Settings.STM_KEYS, stm.keys());
+    test.put(Settings.STM_WRITES, stm.writes());
+    test.put(Settings.STM_ISOLATION, stm.isolation().label());
+    test.put(Settings.STM_LOCKER, stm.locker().label());
     load.addTo(test);
-    test.put("timeout", TIMEOUT);
-    test.put("key-size", Integer.toString(KEY_BYTES));
-    test.put("value-size", Long.toString(valueBytes));
-    test.put("key-space", Long.toString(keySpace));
+    test.put(Settings.TIMEOUT, TIMEOUT);
+    test.put(Settings.KEY_SIZE, KEY_BYTES);
+    test.put(Settings.VALUE_SIZE, valueBytes);
+    test.put(Settings.KEY_SPACE, keySpace);
     return test;
   }
 

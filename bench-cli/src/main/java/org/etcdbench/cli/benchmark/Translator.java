@@ -12,6 +12,8 @@ import org.etcdbench.cli.options.ProfileNames;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.PeriodicCompaction;
+import org.etcdbench.core.scenario.setting.Setting;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.util.GoDuration;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.imports.benchmark.Flag;
@@ -81,7 +83,7 @@ final class Translator {
    */
   static Translation of(Arguments arguments, Setup setup) {
     Translator self = new Translator(arguments, setup);
-    Map<String, String> test =
+    Map<Setting<?>, Object> test =
         switch (arguments.subcommand()) {
           case PUT -> self.put();
           case RANGE -> self.range();
@@ -102,7 +104,7 @@ final class Translator {
     return self.finish(ProfileNames.TABLE, self.table(), true);
   }
 
-  private Translation finish(String name, List<Map<String, String>> tests, boolean allMembers) {
+  private Translation finish(String name, List<Map<Setting<?>, Object>> tests, boolean allMembers) {
     List<String> ignored =
         arguments.subcommand() == Subcommand.RANGE
             ? List.of()
@@ -128,12 +130,12 @@ final class Translator {
         };
   }
 
-  private static Map<String, String> test(String operation) {
-    return new LinkedHashMap<>(Map.of("operation", operation));
+  private static Map<Setting<?>, Object> test(String operation) {
+    return new LinkedHashMap<>(Map.of(Settings.OPERATION, operation));
   }
 
-  private Map<String, String> put() {
-    Map<String, String> test = test("put");
+  private Map<Setting<?>, Object> put() {
+    Map<Setting<?>, Object> test = test("put");
     Optional<Duration> compactInterval = compactInterval();
     load.addTo(
         test,
@@ -142,10 +144,10 @@ final class Translator {
             .orElse(Duration.ZERO));
     compactInterval.ifPresent(
         interval -> {
-          test.put("compact-interval", Durations.format(interval));
+          test.put(Settings.COMPACT_INTERVAL, Durations.format(interval));
           test.put(
-              "compact-keep",
-              Long.toString(arguments.number(Flag.COMPACT_INDEX_DELTA, 0, LoadFlags.MAX_TOTAL)));
+              Settings.COMPACT_KEEP,
+              arguments.number(Flag.COMPACT_INDEX_DELTA, 0, LoadFlags.MAX_TOTAL));
         });
     int prefixBytes = arguments.text(Flag.PREFIX).getBytes(StandardCharsets.UTF_8).length;
     if (prefixBytes > 0) {
@@ -155,7 +157,7 @@ final class Translator {
               + " longer: keys do not start with its text");
     }
     addKeys(test, prefixBytes, valueBytes());
-    test.put("key-order", arguments.isSet(Flag.SEQUENTIAL_KEYS) ? "sequential" : "uniform");
+    test.put(Settings.KEY_ORDER, arguments.isSet(Flag.SEQUENTIAL_KEYS) ? "sequential" : "uniform");
     return test;
   }
 
@@ -189,17 +191,17 @@ final class Translator {
     return arguments.number(Flag.KEY_SPACE_SIZE, 1, LoadFlags.MAX_TOTAL);
   }
 
-  private void addKeys(Map<String, String> test, int prefixBytes, long valueBytes) {
-    test.put("key-size", Long.toString(keyBytes() + prefixBytes));
-    test.put("value-size", Long.toString(valueBytes));
-    test.put("key-space", Long.toString(keySpace()));
+  private void addKeys(Map<Setting<?>, Object> test, int prefixBytes, long valueBytes) {
+    test.put(Settings.KEY_SIZE, keyBytes() + prefixBytes);
+    test.put(Settings.VALUE_SIZE, valueBytes);
+    test.put(Settings.KEY_SPACE, keySpace());
     if (keySpace() == 1) {
       notes.add(
           "All puts write one key, as in the original; add --key-space-size=N to write N keys");
     }
   }
 
-  private Map<String, String> txnPut() {
+  private Map<Setting<?>, Object> txnPut() {
     long puts = arguments.number(Flag.TXN_OPS, 1, Integer.MAX_VALUE);
     if (puts > keySpace()) {
       throw new UsageException(
@@ -207,22 +209,22 @@ final class Translator {
               + puts
               + " or more");
     }
-    Map<String, String> test = test("txn");
-    test.put("txn-puts", Long.toString(puts));
+    Map<Setting<?>, Object> test = test("txn");
+    test.put(Settings.TXN_PUTS, puts);
     load.addTo(test);
     addKeys(test, 0, valueBytes());
     return test;
   }
 
-  private Map<String, String> txnMixed() {
-    Map<String, String> test = new MixedFlags(arguments, setup, notes::add).test();
+  private Map<Setting<?>, Object> txnMixed() {
+    Map<Setting<?>, Object> test = new MixedFlags(arguments, setup, notes::add).test();
     load.addTo(test);
     addKeys(test, 0, valueBytes());
     return test;
   }
 
-  private Map<String, String> range() {
-    Map<String, String> test = new RangeFlags(arguments, setup, notes::add).test();
+  private Map<Setting<?>, Object> range() {
+    Map<Setting<?>, Object> test = new RangeFlags(arguments, setup, notes::add).test();
     load.addTo(test);
     return test;
   }
@@ -230,23 +232,23 @@ final class Translator {
   /**
    * Like the original, jetcd opens a stream for each renewal, whereas the lean driver keeps one.
    */
-  private Map<String, String> leaseKeepalive() {
-    Map<String, String> test = test("keep-alive");
-    test.put("ttl", Flag.LEASE_SECONDS + "s");
-    test.put("driver", "jetcd");
+  private Map<Setting<?>, Object> leaseKeepalive() {
+    Map<Setting<?>, Object> test = test("keep-alive");
+    test.put(Settings.TTL, Flag.LEASE_SECONDS + "s");
+    test.put(Settings.DRIVER, "jetcd");
     load.addTo(test);
     return test;
   }
 
-  private List<Map<String, String>> table() {
+  private List<Map<Setting<?>, Object>> table() {
     long valueBytes = arguments.has(Flag.VAL_SIZE) ? valueBytes() : USUAL_VALUE_BYTES;
     return UsualTest.ALL.stream().map(usual -> row(usual, valueBytes)).toList();
   }
 
-  private Map<String, String> row(UsualTest usual, long valueBytes) {
-    Map<String, String> test = test(usual.operation().label());
-    usual.consistency().ifPresent(read -> test.put("consistency", read.label()));
-    test.put("target", usual.target().label());
+  private Map<Setting<?>, Object> row(UsualTest usual, long valueBytes) {
+    Map<Setting<?>, Object> test = test(usual.operation().label());
+    usual.consistency().ifPresent(read -> test.put(Settings.CONSISTENCY, read.label()));
+    test.put(Settings.TARGET, usual.target().label());
     load.addClosed(test, usual.clients(), usual.clients(), Duration.ZERO);
     addKeys(test, 0, valueBytes);
     return test;

@@ -9,6 +9,8 @@ import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.KeyWatches;
 import org.etcdbench.core.scenario.Watching;
+import org.etcdbench.core.scenario.setting.Setting;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.imports.benchmark.Flag;
 
@@ -17,7 +19,7 @@ record WatchFlags(Arguments arguments, LoadFlags load, Consumer<String> notes) {
   /** The original counts its events in 32 bits. */
   private static final long MAX_EVENTS = Integer.MAX_VALUE;
 
-  Map<String, String> watch() {
+  Map<Setting<?>, Object> watch() {
     long streams = arguments.number(Flag.STREAMS, 1, Watching.MAX_WATCHERS);
     int watchers = watchers(streams, Flag.WATCH_PER_STREAM);
     KeyWatches watches =
@@ -26,14 +28,14 @@ record WatchFlags(Arguments arguments, LoadFlags load, Consumer<String> notes) {
     long keySpace = arguments.number(Flag.KEY_SPACE_SIZE, 1, LoadFlags.MAX_TOTAL);
     KeyOrder order = arguments.isSet(Flag.SEQUENTIAL_KEYS) ? KeyOrder.SEQUENTIAL : KeyOrder.UNIFORM;
     requireCountable(watches.eventsPerWrite(watchers, keySpace, order));
-    Map<String, String> test = test(watchers);
-    test.put("watch-keys", Integer.toString(watches.keys()));
-    test.put("watch-streams", Long.toString(streams));
+    Map<Setting<?>, Object> test = test(watchers);
+    test.put(Settings.WATCH_KEYS, watches.keys());
+    test.put(Settings.WATCH_STREAMS, streams);
     load.addTo(test);
-    test.put("key-size", keyBytes());
-    test.put("value-size", Integer.toString(Watching.LEAST_VALUE_BYTES));
-    test.put("key-space", Long.toString(keySpace));
-    test.put("key-order", order.label());
+    test.put(Settings.KEY_SIZE, keyBytes());
+    test.put(Settings.VALUE_SIZE, Watching.LEAST_VALUE_BYTES);
+    test.put(Settings.KEY_SPACE, keySpace);
+    test.put(Settings.KEY_ORDER, order.label());
     if (keySpace == 1 && watches.keys() > 1) {
       notes.accept(
           "All "
@@ -65,22 +67,21 @@ record WatchFlags(Arguments arguments, LoadFlags load, Consumer<String> notes) {
     }
   }
 
-  Map<String, String> watchLatency() {
+  Map<Setting<?>, Object> watchLatency() {
     long streams = arguments.number(Flag.STREAMS, 1, ClosedLoad.MAX);
     // before etcd 3.6, --total was the number of puts
     Flag total =
         arguments.has(Flag.TOTAL) && !arguments.has(Flag.PUT_TOTAL) ? Flag.TOTAL : Flag.PUT_TOTAL;
-    Map<String, String> test = test(watchers(streams, Flag.WATCHERS_PER_STREAM));
-    test.put("prev-kv", Boolean.toString(arguments.isSet(Flag.PREVKV)));
+    Map<Setting<?>, Object> test = test(watchers(streams, Flag.WATCHERS_PER_STREAM));
+    test.put(Settings.PREV_KV, arguments.isSet(Flag.PREVKV));
     load.addTarget(test, streams);
     load.addRate(test, total, arguments.number(Flag.PUT_RATE, 1, LoadFlags.MAX_RATE));
-    test.put("conns", Long.toString(streams));
-    test.put("key-size", keyBytes());
+    test.put(Settings.CONNS, streams);
+    test.put(Settings.KEY_SIZE, keyBytes());
     test.put(
-        "value-size",
-        Long.toString(
-            arguments.number(Flag.VAL_SIZE, Watching.LEAST_VALUE_BYTES, Data.MAX_VALUE_BYTES)));
-    test.put("key-space", "1");
+        Settings.VALUE_SIZE,
+        arguments.number(Flag.VAL_SIZE, Watching.LEAST_VALUE_BYTES, Data.MAX_VALUE_BYTES));
+    test.put(Settings.KEY_SPACE, "1");
     notes.accept(
         "Events are timed from when the put was due, not from its response, until half of the watchers have them; each stream has its own connection");
     return test;
@@ -100,10 +101,10 @@ record WatchFlags(Arguments arguments, LoadFlags load, Consumer<String> notes) {
     return (int) watchers;
   }
 
-  private static Map<String, String> test(int watchers) {
-    Map<String, String> test = new LinkedHashMap<>();
-    test.put("operation", "watch");
-    test.put("watchers", Integer.toString(watchers));
+  private static Map<Setting<?>, Object> test(int watchers) {
+    Map<Setting<?>, Object> test = new LinkedHashMap<>();
+    test.put(Settings.OPERATION, "watch");
+    test.put(Settings.WATCHERS, watchers);
     return test;
   }
 

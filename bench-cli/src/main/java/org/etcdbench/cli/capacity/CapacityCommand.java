@@ -33,6 +33,7 @@ import org.etcdbench.core.disturb.DisturbListener;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.report.export.OutputKind;
 import org.etcdbench.report.format.CapacityPresenter;
@@ -152,7 +153,7 @@ public final class CapacityCommand implements Callable<Integer> {
     ChosenProfile chosen =
         new ChosenProfile(
             new ShippedProfiles(surroundings.home()).find(profile), options.overrides());
-    chosen.set("slo", SloOption.NAME, slo);
+    chosen.set(Settings.SLO, SloOption.NAME, slo);
     chosen.set(cluster);
     sizes.applyTo(chosen, cluster);
     RunSession session = new RunSession(surroundings, cluster, spec, options.out());

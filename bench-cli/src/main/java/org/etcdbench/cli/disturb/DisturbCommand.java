@@ -30,6 +30,7 @@ import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.core.disturb.ScriptKind;
 import org.etcdbench.core.plan.DisturbEvent;
 import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.runner.Experiment;
 import org.etcdbench.runner.RunProfile;
 import org.etcdbench.runner.Runner;
@@ -161,9 +162,7 @@ public final class DisturbCommand implements Callable<Integer> {
     events.forEach(event -> Options.read(EVENT, () -> DisturbEvent.parse(event)));
     List<Variant> variants =
         variantOptions.variants(
-            options.overrides(),
-            VariantOptions.lists(profile(options.overrides())),
-            cluster.etcd());
+            options.overrides(), profile(options.overrides()).settingsInTurn(), cluster.etcd());
     if (observe && variants.size() > 1) {
       throw new UsageException(
           "--observe measures one existing cluster, so it cannot compare etcd versions or settings");
@@ -194,9 +193,9 @@ public final class DisturbCommand implements Callable<Integer> {
   private RunProfile profile(List<String> overrides) {
     ChosenProfile chosen =
         new ChosenProfile(new ShippedProfiles(surroundings.home()).find(profile), overrides);
-    chosen.set("slo", SloOption.NAME, slo);
-    chosen.set("events", EVENT, events);
-    chosen.set("runs", RUNS, Optional.ofNullable(runs).stream().toList());
+    chosen.set(Settings.SLO, SloOption.NAME, slo);
+    chosen.set(Settings.SCRIPT, EVENT, events);
+    chosen.set(Settings.RUNS, RUNS, Optional.ofNullable(runs).stream().toList());
     chosen.set(cluster);
     return chosen.read();
   }

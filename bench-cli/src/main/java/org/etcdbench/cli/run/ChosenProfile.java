@@ -6,6 +6,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.core.profile.ProfileOverride;
+import org.etcdbench.core.scenario.setting.NestedSettings;
+import org.etcdbench.core.scenario.setting.Setting;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.runner.Resumption;
 import org.etcdbench.runner.RunProfile;
 
@@ -41,28 +45,36 @@ public final class ChosenProfile {
    *
    * @throws UsageException if {@code -p} sets it too
    */
-  public void set(String key, String option, Collection<?> values) {
+  public void set(Setting<?> setting, String option, Collection<?> values) {
     if (!values.isEmpty()) {
-      refuse(key, option);
-      all.add(key + "=" + String.join(",", values.stream().map(String::valueOf).toList()));
+      refuse(setting, option);
+      all.add(
+          ProfileOverride.of(setting.key(), values.stream().map(String::valueOf).toList())
+              .source());
     }
   }
 
-  private void refuse(String key, String option) {
-    if (overrides.stream().anyMatch(override -> override.startsWith(key + "="))) {
+  private void refuse(Setting<?> setting, String option) {
+    if (!setting.textsIn(overrides).isEmpty()) {
       throw new UsageException(
-          "-p " + key + " and " + option + " both set " + key + "; use only one of them");
+          "-p "
+              + setting.key()
+              + " and "
+              + option
+              + " both set "
+              + setting.key()
+              + "; use only one of them");
     }
   }
 
   /** Sets the profile keys that correspond to the cluster options. */
   public void set(ClusterOptions cluster) {
     if (cluster.existing()) {
-      refuse("members", "--endpoints");
+      refuse(Settings.MEMBERS, "--endpoints");
     }
-    set("members", "--cluster", cluster.sizes().stream().toList());
-    set("stop-if", "--stop-if", cluster.safety().stopIf());
-    set("observe.metrics-urls", "--metrics-urls", cluster.metricsUrls());
+    set(Settings.MEMBERS, "--cluster", cluster.sizes().stream().toList());
+    set(Settings.STOP_IF, "--stop-if", cluster.safety().stopIf());
+    set(NestedSettings.OBSERVE_METRICS_URLS, "--metrics-urls", cluster.metricsUrls());
   }
 
   public RunProfile read() {

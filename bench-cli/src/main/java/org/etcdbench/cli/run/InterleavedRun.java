@@ -23,6 +23,7 @@ import org.etcdbench.core.disturb.ScriptKind;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.util.ShellWords;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.report.compare.ComparedKey;
@@ -140,7 +141,7 @@ final class InterleavedRun {
     if (first.source().runGoal().isPresent()) {
       return Optional.of(problem + "the time limit allows about " + runs + "; raise --max-time");
     }
-    boolean overridden = given.overrides().stream().anyMatch(one -> one.startsWith("runs="));
+    boolean overridden = !Settings.RUNS.textsIn(given.overrides()).isEmpty();
     return Optional.of(
         problem
             + runs

@@ -33,6 +33,8 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.core.scenario.setting.NestedSettings;
+import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.util.ShellWords;
 import org.etcdbench.report.format.Outcome;
 import org.etcdbench.report.format.Presenter;
@@ -189,7 +191,7 @@ public final class RunCommand implements Callable<Integer> {
       takeVersionsOfProfile();
     }
     Map<String, List<String>> lists =
-        experiment.resumed().isEmpty() ? VariantOptions.lists(profile(overrides)) : Map.of();
+        experiment.resumed().isEmpty() ? profile(overrides).settingsInTurn() : Map.of();
     List<Variant> variants = variantOptions.variants(overrides, lists, cluster.etcd());
     Optional<InetSocketAddress> served = Optional.ofNullable(prometheus).map(LiveMetrics::address);
     RunSession session = new RunSession(surroundings, cluster, spec, resultsFolder());
@@ -260,8 +262,7 @@ public final class RunCommand implements Callable<Integer> {
   /** Treats a list of etcd versions in the profile as a {@code -p} override, to compare them. */
   private void takeVersionsOfProfile() {
     List<String> versions = Profiles.versionsInTurn(file());
-    if (versions.isEmpty()
-        || overrides.stream().anyMatch(o -> o.startsWith(VariantOptions.VERSION))) {
+    if (versions.isEmpty() || !NestedSettings.ETCD_VERSION.textsIn(overrides).isEmpty()) {
       return;
     }
     boolean others = cluster.etcd().binaryGiven();
@@ -281,7 +282,7 @@ public final class RunCommand implements Callable<Integer> {
         && plan.runs() > 1
         && runs == null
         && !plan.forked()
-        && overrides.stream().noneMatch(override -> override.startsWith("runs="));
+        && Settings.RUNS.textsIn(overrides).isEmpty();
   }
 
   /** The drivers given with {@code --driver} or {@code -p}. */
@@ -289,9 +290,8 @@ public final class RunCommand implements Callable<Integer> {
     Stream<String> names =
         Stream.concat(
             drivers.stream(),
-            overrides.stream()
-                .filter(override -> override.startsWith("driver="))
-                .flatMap(o -> Stream.of(o.substring("driver=".length()).split(","))));
+            Settings.DRIVER.textsIn(overrides).stream()
+                .flatMap(text -> Stream.of(text.split(","))));
     List<DriverKind> kinds = Options.read("--driver", () -> names.map(DriverKind::parse).toList());
     if (kinds.size() > 1 && kinds.contains(DriverKind.LOOPBACK)) {
       throw new UsageException(
@@ -308,7 +308,7 @@ public final class RunCommand implements Callable<Integer> {
   private RunProfile profileOfVariant(List<String> changes) {
     ChosenProfile chosen = chosen(changes);
     chosen.set(
-        "max-time",
+        Settings.MAX_TIME,
         "--max-time",
         experiment.goal().map(goal -> Durations.format(goal.maxTime())).stream().toList());
     return chosen.read();
@@ -321,11 +321,12 @@ public final class RunCommand implements Callable<Integer> {
             .filter(resumed -> profile == null)
             .map(resumed -> new ChosenProfile(resumed, changes))
             .orElseGet(() -> new ChosenProfile(file(), changes));
-    chosen.set("runs", "--runs", Optional.ofNullable(runs).stream().toList());
-    chosen.set("forks", "--forks", Optional.ofNullable(forks).stream().toList());
-    chosen.set("slo", SloOption.NAME, slo);
-    chosen.set("driver", "--driver", drivers);
-    chosen.set("observe.metrics", "--no-metrics", noMetrics ? List.of("off") : List.of());
+    chosen.set(Settings.RUNS, "--runs", Optional.ofNullable(runs).stream().toList());
+    chosen.set(Settings.FORKS, "--forks", Optional.ofNullable(forks).stream().toList());
+    chosen.set(Settings.SLO, SloOption.NAME, slo);
+    chosen.set(Settings.DRIVER, "--driver", drivers);
+    chosen.set(
+        NestedSettings.OBSERVE_METRICS, "--no-metrics", noMetrics ? List.of("off") : List.of());
     chosen.set(cluster);
     sizes.applyTo(chosen, cluster);
     return chosen;

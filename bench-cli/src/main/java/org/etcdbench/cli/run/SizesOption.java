@@ -7,6 +7,7 @@ import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.setting.Settings;
 import picocli.CommandLine.Option;
 
 /** The option that selects cluster sizes. */
@@ -46,6 +47,6 @@ public final class SizesOption {
         throw new UsageException(NAME + " must be 1.." + Scenario.MAX_MEMBERS + ", got: " + size);
       }
     }
-    profile.set("members", NAME, sizes);
+    profile.set(Settings.MEMBERS, NAME, sizes);
   }
 }

@@ -11,9 +11,8 @@ import java.util.stream.Stream;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.options.EtcdOptions;
 import org.etcdbench.cli.options.Heading;
-import org.etcdbench.core.profile.ProfileException;
 import org.etcdbench.core.profile.ProfileOverride;
-import org.etcdbench.core.profile.Profiles;
+import org.etcdbench.core.scenario.setting.NestedSettings;
 import org.etcdbench.runner.RunProfile;
 import picocli.CommandLine.Option;
 
@@ -28,7 +27,7 @@ public final class VariantOptions {
   private static final Pattern READABLE_SUFFIX = Pattern.compile("[\\w.-]{1,32}");
 
   /** The prefix of the override that sets one or more etcd versions. */
-  static final String VERSION = "etcd.version=";
+  static final String VERSION = NestedSettings.ETCD_VERSION.key() + "=";
 
   @Option(
       names = AGAINST,
@@ -41,7 +40,7 @@ public final class VariantOptions {
    * Returns the variants to compare, or a single variant if no comparison was requested.
    *
    * @param overrides the values of {@code -p}
-   * @param lists the result of {@link #lists}
+   * @param lists the result of {@link RunProfile#settingsInTurn}
    * @throws UsageException if the variants differ in more than one dimension
    */
   public List<Variant> variants(
@@ -56,18 +55,24 @@ public final class VariantOptions {
       }
     }
     Optional<String> versions =
-        overrides.stream()
-            .filter(override -> override.startsWith(VERSION) && override.contains(","))
+        NestedSettings.ETCD_VERSION.textsIn(overrides).stream()
+            .filter(text -> text.contains(","))
             .findFirst();
     if (versions.isPresent()) {
       requireFirst(variants);
-      for (String version : versions.get().substring(VERSION.length()).split(",", -1)) {
+      for (String version : versions.get().split(",", -1)) {
         List<String> changed = List.of(VERSION + version.strip());
         variants.add(new Variant(version.strip(), changed(overrides, changed), etcd));
       }
     }
     if (!against.isEmpty()) {
       requireFirst(variants);
+      for (String change : against) {
+        Optional<String> malformed = ProfileOverride.malformed(change);
+        if (malformed.isPresent()) {
+          throw new UsageException(AGAINST + " " + malformed.get());
+        }
+      }
       variants.add(new Variant("a", overrides, etcd));
       variants.add(new Variant("b", changed(overrides, against), etcd));
     }
@@ -83,15 +88,6 @@ public final class VariantOptions {
       return tuned(overrides, lists, etcd);
     }
     return variants.isEmpty() ? List.of(new Variant("", overrides, etcd)) : variants;
-  }
-
-  /** Returns the members' flags and variables that have several values, by override key. */
-  public static Map<String, List<String>> lists(RunProfile profile) {
-    try {
-      return Profiles.settingsInTurn(profile.fileName(), profile.text(), profile.overrides());
-    } catch (ProfileException e) {
-      throw new UsageException(String.valueOf(e.getMessage()));
-    }
   }
 
   /** Returns a variant for each combination of values. The last key varies fastest. */
@@ -158,8 +154,7 @@ public final class VariantOptions {
     List<String> keys =
         changes.stream().map(change -> change.substring(0, change.indexOf('=') + 1)).toList();
     List<String> all = new ArrayList<>(overrides);
-    all.removeIf(
-        override -> keys.stream().anyMatch(key -> !key.isEmpty() && override.startsWith(key)));
+    all.removeIf(override -> keys.stream().anyMatch(override::startsWith));
     all.addAll(changes);
     return all;
   }

@@ -20,6 +20,7 @@ import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.SteadyLoads;
+import org.etcdbench.core.scenario.setting.Settings;
 
 /**
  * A plan for applying events to a cluster under load.
@@ -174,9 +175,7 @@ public record DisturbPlan(
    * is meant for tests that take seconds.
    */
   public int runs() {
-    return plan.source().overrides().stream().anyMatch(one -> one.startsWith("runs="))
-        ? plan.runs()
-        : 1;
+    return !Settings.RUNS.textsIn(plan.source().overrides()).isEmpty() ? plan.runs() : 1;
   }
 
   /** About how long it takes from the start of the first load to the end of the last. */

@@ -56,7 +56,7 @@ final class PlanReader {
   }
 
   /** Builds the plan, or throws with all problems collected so far. */
-  Plan read(String text, List<ProfileOverride> overrides) throws ProfileException {
+  Plan read(String text, List<ProfileOverride> overrides) {
     String name = name();
     Axis<Integer> forks = top.read(Settings.FORKS);
     int runs = forks.only(top.value(Settings.RUNS));

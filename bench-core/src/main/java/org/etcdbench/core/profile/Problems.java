@@ -2,7 +2,6 @@ package org.etcdbench.core.profile;
 
 import java.util.Comparator;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -11,29 +10,17 @@ final class Problems {
   /** Control characters, which could split a message or affect the terminal. */
   private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
 
-  private final Set<Found> found = new LinkedHashSet<>();
-
-  private record Found(SourceLocation place, String what) {}
+  private final Set<Problem> found = new LinkedHashSet<>();
 
   void add(SourceLocation place, String what) {
-    found.add(new Found(place, CONTROL.matcher(what).replaceAll("?")));
-  }
-
-  boolean none() {
-    return found.isEmpty();
+    found.add(new Problem(place, CONTROL.matcher(what).replaceAll("?")));
   }
 
   /** Throws an exception with all problems, sorted by location, if there are any. */
-  void throwIfAny() throws ProfileException {
-    if (!none()) {
-      throw new ProfileException(sorted());
+  void throwIfAny() {
+    if (!found.isEmpty()) {
+      throw new ProfileException(
+          found.stream().sorted(Comparator.comparing(Problem::place)).toList());
     }
-  }
-
-  private List<Problem> sorted() {
-    return found.stream()
-        .sorted(Comparator.comparing(Found::place))
-        .map(f -> new Problem(f.place().where(), f.what()))
-        .toList();
   }
 }

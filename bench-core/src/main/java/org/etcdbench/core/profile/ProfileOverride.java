@@ -2,6 +2,7 @@ package org.etcdbench.core.profile;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.scenario.setting.Setting;
 
@@ -39,22 +40,32 @@ public record ProfileOverride(String key, List<String> values, String source) {
    * @throws IllegalArgumentException if the argument is malformed
    */
   public static ProfileOverride parse(String argument) {
-    int equals = argument.indexOf('=');
-    if (equals < 0 || argument.substring(0, equals).isBlank()) {
-      throw new IllegalArgumentException(
-          "-p must be name=value or name=value,value like conns=1,100, got: '" + argument + "'");
+    Optional<String> malformed = malformed(argument);
+    if (malformed.isPresent()) {
+      throw new IllegalArgumentException("-p " + malformed.get());
     }
+    int equals = argument.indexOf('=');
     String key = key(argument.substring(0, equals).strip());
     String text = argument.substring(equals + 1);
     Stream<String> parts =
         MemberSettings.of(key).isPresent()
             ? Stream.of(text.split("(?<!\\\\),", -1)).map(part -> part.replace("\\,", ","))
             : Stream.of(text.split(",", -1));
-    List<String> values = parts.map(String::strip).toList();
-    if (values.contains("")) {
-      throw new IllegalArgumentException("-p " + argument + ": a value is empty");
+    ProfileOverride override =
+        new ProfileOverride(key, parts.map(String::strip).toList(), argument);
+    if (override.values().contains("")) {
+      throw new ProfileException(SourceLocation.of(override, 0), "a value is empty");
     }
-    return new ProfileOverride(key, values, argument);
+    return override;
+  }
+
+  /** What is wrong with the form of an argument, in words that follow the name of its option. */
+  public static Optional<String> malformed(String argument) {
+    int equals = argument.indexOf('=');
+    return equals < 0 || argument.substring(0, equals).isBlank()
+        ? Optional.of(
+            "must be name=value or name=value,value like conns=1,100, got: '" + argument + "'")
+        : Optional.empty();
   }
 
   /** Accepts underscores, because tables and result files use names like value_size. */

@@ -35,8 +35,7 @@ public final class Profiles {
    * @throws ProfileException listing all problems in the text and overrides
    */
   public static Plan parse(
-      String fileName, String text, List<ProfileOverride> overrides, MemberNames names)
-      throws ProfileException {
+      String fileName, String text, List<ProfileOverride> overrides, MemberNames names) {
     Problems problems = new Problems();
     MapNode tree = YamlTree.parse(fileName, TextFile.plain(text), problems);
     MapNode changed = Overrides.apply(tree, overrides, problems);
@@ -49,14 +48,7 @@ public final class Profiles {
    *
    * @throws ProfileException if the settings are invalid or the profile configures managed members
    */
-  public static AccessSettings access(Path file, List<ProfileOverride> overrides)
-      throws ProfileException {
-    return access(file.toString(), text(file), overrides);
-  }
-
-  /** Reads the TLS settings and credentials for an existing cluster from profile text. */
-  public static AccessSettings access(String file, String text, List<ProfileOverride> overrides)
-      throws ProfileException {
+  public static AccessSettings access(String file, String text, List<ProfileOverride> overrides) {
     Problems problems = new Problems();
     MapNode tree = YamlTree.parse(file, TextFile.plain(text), problems);
     MapNode changed = Overrides.apply(tree, overrides, problems);
@@ -107,7 +99,7 @@ public final class Profiles {
    * @throws ProfileException if a flag or variable is invalid; other keys are not checked
    */
   public static Map<String, List<String>> settingsInTurn(
-      String fileName, String text, List<ProfileOverride> overrides) throws ProfileException {
+      String fileName, String text, List<ProfileOverride> overrides) {
     Problems problems = new Problems();
     MapNode tree =
         Overrides.apply(
@@ -133,7 +125,7 @@ public final class Profiles {
    * @throws ProfileException if the text is not a YAML map
    */
   public static List<StatedValue> statedValues(
-      String fileName, String text, List<ProfileOverride> overrides) throws ProfileException {
+      String fileName, String text, List<ProfileOverride> overrides) {
     Problems unchecked = new Problems();
     MapNode tree = YamlTree.parse(fileName, TextFile.plain(text), unchecked);
     return StatedValues.in(Overrides.apply(tree, overrides, unchecked));
@@ -185,7 +177,7 @@ public final class Profiles {
   }
 
   /** Reads the text of a profile. */
-  public static String text(Path file) throws ProfileException {
+  public static String text(Path file) {
     try {
       return TextFile.read(file, MAX_BYTES);
     } catch (NoSuchFileException e) {
@@ -200,6 +192,6 @@ public final class Profiles {
   }
 
   private static ProfileException problem(Path file, String what) {
-    return new ProfileException(new Problem(file.toString(), what));
+    return new ProfileException(SourceLocation.of(file.toString()), what);
   }
 }

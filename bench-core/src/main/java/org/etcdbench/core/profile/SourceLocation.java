@@ -1,6 +1,7 @@
 package org.etcdbench.core.profile;
 
 import java.util.Comparator;
+import java.util.Optional;
 
 /**
  * The source location of a value. Defaults sort first, then file positions, then overrides. A
@@ -9,8 +10,10 @@ import java.util.Comparator;
  * @param where the location as shown in error messages
  * @param major the 1-based line, or the index of the override
  * @param minor the 1-based column
+ * @param override the override that has the value; empty for a file or a default
  */
-record SourceLocation(String where, Origin origin, int major, int minor)
+public record SourceLocation(
+    String where, Origin origin, int major, int minor, Optional<ProfileOverride> override)
     implements Comparable<SourceLocation> {
   private static final Comparator<SourceLocation> ORDER =
       Comparator.comparing(SourceLocation::origin)
@@ -19,7 +22,8 @@ record SourceLocation(String where, Origin origin, int major, int minor)
           .thenComparing(SourceLocation::where);
 
   /** The location used for default values. */
-  static final SourceLocation DEFAULT = new SourceLocation("default", Origin.DEFAULT, 0, 0);
+  static final SourceLocation DEFAULT =
+      new SourceLocation("default", Origin.DEFAULT, 0, 0, Optional.empty());
 
   enum Origin {
     DEFAULT,
@@ -28,16 +32,18 @@ record SourceLocation(String where, Origin origin, int major, int minor)
   }
 
   static SourceLocation inFile(String file, int line, int column) {
-    return new SourceLocation(file + ":" + line + ":" + column, Origin.FILE, line, column);
+    return new SourceLocation(
+        file + ":" + line + ":" + column, Origin.FILE, line, column, Optional.empty());
   }
 
   /** The file as a whole. */
   static SourceLocation of(String file) {
-    return new SourceLocation(file, Origin.FILE, 0, 0);
+    return new SourceLocation(file, Origin.FILE, 0, 0, Optional.empty());
   }
 
   static SourceLocation of(ProfileOverride override, int index) {
-    return new SourceLocation("-p " + override.source(), Origin.OVERRIDE, index, 0);
+    return new SourceLocation(
+        "-p " + override.source(), Origin.OVERRIDE, index, 0, Optional.of(override));
   }
 
   boolean overrides() {

@@ -14,8 +14,9 @@ final class YamlSyntaxError {
 
   private YamlSyntaxError() {}
 
-  static Problem of(String file, JsonProcessingException e) {
-    return new Problem(place(file, e).where(), "invalid YAML: " + sentence(e.getOriginalMessage()));
+  static ProfileException of(String file, JsonProcessingException e) {
+    return new ProfileException(
+        place(file, e), "invalid YAML: " + sentence(e.getOriginalMessage()));
   }
 
   private static SourceLocation place(String file, JsonProcessingException e) {

@@ -46,32 +46,30 @@ final class YamlTree {
    * Parses a profile into a tree.
    *
    * @param problems collects recoverable errors, such as duplicate keys
-   * @param problems gets what can be read in spite of being wrong: duplicate keys
    * @throws ProfileException if the text is not one YAML document with a map at its top, or its
    *     aliases expand too far
    */
-  static MapNode parse(String file, String text, Problems problems) throws ProfileException {
+  static MapNode parse(String file, String text, Problems problems) {
     try (AnchorParser parser = AnchorParser.of(text, MAX_DEPTH)) {
       return new YamlTree(file, problems, parser).document();
     } catch (JsonProcessingException e) {
-      throw new ProfileException(YamlSyntaxError.of(file, e));
+      throw YamlSyntaxError.of(file, e);
     } catch (IOException e) {
       throw new UncheckedIOException("unexpected error while reading an in-memory profile", e);
     }
   }
 
-  private MapNode document() throws IOException, ProfileException {
+  private MapNode document() throws IOException {
     JsonToken first = parser.nextToken();
     if (first == null || first == JsonToken.VALUE_NULL) {
       throw new ProfileException(
-          new Problem(file, "the profile is empty; it must contain at least the scenarios key"));
+          SourceLocation.of(file),
+          "the profile is empty; it must contain at least the scenarios key");
     }
     Node root = node(first);
     if (parser.nextToken() != null) {
       throw new ProfileException(
-          new Problem(
-              here().where(),
-              "a profile must be a single YAML document, but a second document starts here"));
+          here(), "a profile must be a single YAML document, but a second document starts here");
     }
     if (root instanceof MapNode map) {
       // Drop x- keys, which only hold anchors, as in Compose files.
@@ -80,12 +78,11 @@ final class YamlTree {
           map.entries().stream().filter(entry -> !entry.key().startsWith("x-")).toList());
     }
     throw new ProfileException(
-        new Problem(
-            root.place().where(),
-            "the top level must be a map with keys such as scenarios, got: " + root.kind()));
+        root.place(),
+        "the top level must be a map with keys such as scenarios, got: " + root.kind());
   }
 
-  private Node node(JsonToken token) throws IOException, ProfileException {
+  private Node node(JsonToken token) throws IOException {
     if (token.isScalarValue() && parser.isCurrentAlias()) {
       return aliased(parser.getText());
     }
@@ -106,23 +103,21 @@ final class YamlTree {
     return new ScalarNode(here(), parser.getText(), token == JsonToken.VALUE_NULL);
   }
 
-  private Node aliased(String name) throws ProfileException {
+  private Node aliased(String name) {
     Anchored anchored = anchors.get(name);
     if (anchored == null) {
       throw new ProfileException(
-          new Problem(
-              here().where(),
-              "*" + name + " has no anchor; define &" + name + " on a value that ends before it"));
+          here(),
+          "*" + name + " has no anchor; define &" + name + " on a value that ends before it");
     }
     values += anchored.values();
     aliasedValues += anchored.values();
     if (aliasedValues > MAX_ALIASED_VALUES) {
       throw new ProfileException(
-          new Problem(
-              here().where(),
-              "aliases expand to more than "
-                  + MAX_ALIASED_VALUES
-                  + " values; use fewer aliases inside anchored values"));
+          here(),
+          "aliases expand to more than "
+              + MAX_ALIASED_VALUES
+              + " values; use fewer aliases inside anchored values");
     }
     return anchored.node();
   }
@@ -146,7 +141,7 @@ final class YamlTree {
     return new MapNode(own.place(), List.copyOf(entries.values()));
   }
 
-  private MapNode map() throws IOException, ProfileException {
+  private MapNode map() throws IOException {
     SourceLocation place = here();
     Map<String, MapNode.Entry> entries = new HashMap<>();
     List<MapNode.Entry> ordered = new ArrayList<>();
@@ -166,7 +161,7 @@ final class YamlTree {
     return merged(new MapNode(place, ordered));
   }
 
-  private ListNode list() throws IOException, ProfileException {
+  private ListNode list() throws IOException {
     SourceLocation place = here();
     List<Node> items = new ArrayList<>();
     for (JsonToken t = parser.nextToken(); t != JsonToken.END_ARRAY; t = parser.nextToken()) {

@@ -25,7 +25,10 @@ class AccessProfileTest {
   private AccessSettings access(String yaml, String... overrides)
       throws IOException, ProfileException {
     Path file = Files.writeString(dir.resolve("p.yaml"), yaml + ROWS);
-    return Profiles.access(file, Stream.of(overrides).map(ProfileOverride::parse).toList());
+    return Profiles.access(
+        file.toString(),
+        Profiles.text(file),
+        Stream.of(overrides).map(ProfileOverride::parse).toList());
   }
 
   @Test

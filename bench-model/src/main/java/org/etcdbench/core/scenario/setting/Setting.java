@@ -215,6 +215,14 @@ public final class Setting<T> {
     return key.substring(key.indexOf('.') + 1);
   }
 
+  /** This setting's values in overrides of the form {@code key=values}, as they were written. */
+  public List<String> textsIn(List<String> overrides) {
+    return overrides.stream()
+        .filter(override -> override.startsWith(key + "="))
+        .map(override -> override.substring(key.length() + 1))
+        .toList();
+  }
+
   /** The key as results and {@code compare --by} spell it. */
   public String label() {
     return column.map(ScenarioKey::label).orElse(key.replace('-', '_'));

@@ -605,7 +605,7 @@ public final class Settings {
           .ignoredBy(MANAGED_MEMBERS);
 
   public static final Setting<Slo> SLO =
-      ofProfile("slo", TEXT.parsedBy(Values.named(Slo::parse)))
+      ofProfile("slo", TEXT.parsedBy(Values.named(Slo::parse)).formattedBy(Slo::text))
           .describedAs(
               "List of performance targets, each in the form `[OPERATION.]METRIC<TIME`, `[OPERATION.]qps>NUMBER` or `[OPERATION.]errors<PERCENT`. The latency metrics are `mean`, `p50`, `p90`, `p99`, `p99.9` and `max`. A target without an operation applies to all operations. Example: `slo: [\"put.p99<50ms\", \"range.qps>1000\", \"errors<0.1%\"]`.")
           .asList();
