@@ -874,6 +874,7 @@
                     <exclude>core/result/ComparedRuns.java</exclude>
                     <exclude>core/result/EnvironmentKey.java</exclude>
                     <exclude>core/result/ErrorCount.java</exclude>
+                    <exclude>core/result/EtcdMetric.java</exclude>
                     <exclude>core/result/Fingerprint.java</exclude>
                     <exclude>core/result/MethodRevisions.java</exclude>
                     <exclude>core/result/QuorumRun.java</exclude>

@@ -29,6 +29,7 @@ import org.etcdbench.core.access.Access;
 import org.etcdbench.core.plan.ObserveSettings;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.profile.MemberNames;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.run.benchmark.Growth;
 import org.etcdbench.core.time.Time;
@@ -51,8 +52,6 @@ record ExistingMembers(
     List<MemberStatus> statuses,
     PlanningMetrics metrics,
     Time time) {
-  private static final String QUOTA = "etcd_server_quota_backend_bytes";
-  private static final String WAL_SYNC = "etcd_disk_wal_fsync_duration_seconds";
 
   /** Reads the members' status. */
   static ExistingMembers ask(Site.Existing site, RunOptions options, Consumer<String> progress)
@@ -136,7 +135,9 @@ record ExistingMembers(
       // a quota of 0 means that it is disabled
       if (safety.quotaBytes().isEmpty()
           && statuses.get(i).quota().isEmpty()
-          && lifetime(pages, i).filter(page -> page.value(QUOTA).orElse(0) > 0).isEmpty()) {
+          && lifetime(pages, i)
+              .filter(page -> page.value(EtcdMetric.QUOTA_BYTES.id()).orElse(0) > 0)
+              .isEmpty()) {
         unknown.add(names.get(i));
       }
     }
@@ -148,7 +149,7 @@ record ExistingMembers(
     List<Double> seconds = new ArrayList<>();
     for (int i = 0; i < urls.size(); i++) {
       lifetime(pages, i)
-          .flatMap(page -> page.histogram(WAL_SYNC))
+          .flatMap(page -> page.histogram(EtcdMetric.WAL_SYNC.id()))
           .ifPresent(syncs -> syncs.mean().ifPresent(seconds::add));
     }
     return seconds.isEmpty()

@@ -14,6 +14,7 @@ import org.etcdbench.cluster.MemberFacts;
 import org.etcdbench.cluster.MemberLink;
 import org.etcdbench.cluster.grpc.Endpoint;
 import org.etcdbench.core.access.Access;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.time.Time;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,10 +26,9 @@ import org.slf4j.LoggerFactory;
 public final class FactsFromMetrics implements MemberFacts {
   private static final Logger log = LoggerFactory.getLogger(FactsFromMetrics.class);
 
-  private static final String QUOTA = "etcd_server_quota_backend_bytes";
-  private static final String ACTIVE_PEERS = "etcd_network_active_peers";
   private static final String REMOTE = "Remote";
-  private static final Set<String> WANTED = Set.of(QUOTA, ACTIVE_PEERS);
+  private static final Set<String> WANTED =
+      Set.of(EtcdMetric.QUOTA_BYTES.id(), EtcdMetric.ACTIVE_PEERS.id());
 
   private final PageClient client;
   private final Function<Endpoint, MetricsTarget> targets;
@@ -84,7 +84,7 @@ public final class FactsFromMetrics implements MemberFacts {
         page,
         (name, zero) -> WANTED.contains(name),
         sample -> {
-          if (sample.name().equals(QUOTA)) {
+          if (sample.name().equals(EtcdMetric.QUOTA_BYTES.id())) {
             quotas.add(Math.round(sample.value()));
           } else {
             peers.put(sample.labels().getOrDefault(REMOTE, ""), sample.value() > 0);

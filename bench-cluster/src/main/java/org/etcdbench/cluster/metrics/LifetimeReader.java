@@ -13,6 +13,7 @@ import java.util.OptionalDouble;
 import java.util.concurrent.ExecutionException;
 import org.etcdbench.cluster.MemberLink;
 import org.etcdbench.core.access.Access;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
@@ -101,7 +102,7 @@ public final class LifetimeReader {
     page.counters().forEach((key, n) -> metrics.put(key, new MetricReading.Counter(n)));
     page.gauges().forEach((key, n) -> metrics.put(key, new MetricReading.Gauge(n, n, n, n, n)));
     page.histograms().forEach((key, histogram) -> metrics.put(key, sum(histogram)));
-    Double started = page.gauges().get(Catalog.START_TIME);
+    Double started = page.gauges().get(EtcdMetric.START_TIME.id());
     return new Lifetime(
         started == null
             ? null

@@ -3,19 +3,18 @@ package org.etcdbench.cluster.metrics;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import org.etcdbench.cluster.metrics.LifetimeReader.Lifetime;
+import org.etcdbench.core.result.EtcdMetric;
 
 /** A member's open files and its limit on them. */
 public record MemberFiles(long open, long limit) {
-  private static final String OPEN_FILES = "process_open_fds";
-  private static final String MAX_FILES = "process_max_fds";
 
   /** etcd accepts this many fewer client connections than its limit on open files. */
   private static final int RESERVED = 150;
 
   /** Reads both values from the metrics; empty if either is missing. */
   public static Optional<MemberFiles> of(Lifetime metrics) {
-    OptionalDouble open = metrics.value(OPEN_FILES);
-    OptionalDouble limit = metrics.value(MAX_FILES);
+    OptionalDouble open = metrics.value(EtcdMetric.OPEN_FILES.id());
+    OptionalDouble limit = metrics.value(EtcdMetric.MAX_FILES.id());
     return open.isPresent() && limit.isPresent()
         ? Optional.of(
             new MemberFiles(Math.round(open.getAsDouble()), Math.round(limit.getAsDouble())))

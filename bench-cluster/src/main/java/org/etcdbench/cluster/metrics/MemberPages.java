@@ -16,6 +16,7 @@ import org.etcdbench.cluster.MemberFacts;
 import org.etcdbench.cluster.MemberLink;
 import org.etcdbench.cluster.grpc.Endpoint;
 import org.etcdbench.core.access.Access;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.time.Time;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,7 +80,9 @@ public record MemberPages(
             .map(
                 member ->
                     urls.get(member)
-                        + " has no etcd_server_id, so it is only assumed to describe member "
+                        + " has no "
+                        + EtcdMetric.SERVER_ID
+                        + ", so it is only assumed to describe member "
                         + member)
             .toList());
   }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.SeriesPoint;
@@ -85,8 +86,9 @@ final class MemberSeries {
 
   /** etcd sets the revision when it begins a compaction, not when it has finished it. */
   private static boolean compacted(Page before, Page page) {
-    Double earlier = before.gauges().get(Catalog.COMPACT_REVISION);
-    return earlier != null && page.gauges().getOrDefault(Catalog.COMPACT_REVISION, 0.0) > earlier;
+    Double earlier = before.gauges().get(EtcdMetric.COMPACT_REVISION.id());
+    return earlier != null
+        && page.gauges().getOrDefault(EtcdMetric.COMPACT_REVISION.id(), 0.0) > earlier;
   }
 
   /** The periods between two scrapes in which a compaction began. */
@@ -113,8 +115,8 @@ final class MemberSeries {
    * rarely by half of the uptime.
    */
   private boolean startedLater(Page before, Page page) {
-    Double started = page.gauges().get(Catalog.START_TIME);
-    Double startedBefore = before.gauges().get(Catalog.START_TIME);
+    Double started = page.gauges().get(EtcdMetric.START_TIME.id());
+    Double startedBefore = before.gauges().get(EtcdMetric.START_TIME.id());
     if (started == null || startedBefore == null) {
       return false;
     }
@@ -166,6 +168,6 @@ final class MemberSeries {
   private static boolean isSparse(String key) {
     int labels = key.indexOf('{');
     Catalog.Series series = Catalog.series(labels < 0 ? key : key.substring(0, labels));
-    return series != null && !series.metric().zeros();
+    return series != null && series.metric().scrape() == EtcdMetric.Scrape.SPARSE_COUNTER;
   }
 }

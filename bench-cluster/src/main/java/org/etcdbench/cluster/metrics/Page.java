@@ -7,18 +7,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.etcdbench.cluster.metrics.Catalog.Part;
 import org.etcdbench.cluster.metrics.Catalog.Series;
-import org.etcdbench.cluster.metrics.TrackedMetric.Kind;
+import org.etcdbench.core.result.EtcdMetric;
+import org.etcdbench.core.result.EtcdMetric.Scrape;
 
 /**
  * The {@link Catalog} metrics of one scrape, by key. Series that differ only in untracked labels
  * are summed. Immutable once parsed.
  */
 final class Page {
-  /** A derived gauge of committed minus applied proposals. etcd rejects requests above 5000. */
-  static final String UNAPPLIED = "proposals_unapplied";
-
-  /** A derived gauge: 1 with any slow watcher, else 0. Its mean is a share of the scrapes. */
-  static final String HAS_SLOW_WATCHERS = "has_slow_watchers";
 
   private static final String ETCD = "etcd_server_";
 
@@ -65,15 +61,15 @@ final class Page {
     if (!page.etcd) {
       throw new PageFormatException("the response contains no etcd metrics");
     }
-    Double committed = page.counters.get(Catalog.COMMITTED);
-    Double applied = page.counters.get(Catalog.APPLIED);
+    Double committed = page.counters.get(EtcdMetric.COMMITTED.id());
+    Double applied = page.counters.get(EtcdMetric.APPLIED.id());
     if (committed != null && applied != null) {
       // The two counters are not read atomically.
-      page.gauges.put(UNAPPLIED, Math.max(0, committed - applied));
+      page.gauges.put(EtcdMetric.UNAPPLIED.id(), Math.max(0, committed - applied));
     }
-    Double slowWatchers = page.gauges.get(Catalog.SLOW_WATCHERS);
+    Double slowWatchers = page.gauges.get(EtcdMetric.SLOW_WATCHERS.id());
     if (slowWatchers != null) {
-      page.gauges.put(HAS_SLOW_WATCHERS, slowWatchers > 0 ? 1.0 : 0.0);
+      page.gauges.put(EtcdMetric.HAS_SLOW_WATCHERS.id(), slowWatchers > 0 ? 1.0 : 0.0);
     }
     return page;
   }
@@ -82,10 +78,10 @@ final class Page {
     Series series = Objects.requireNonNull(Catalog.series(sample.name()), sample.name());
     etcd |= sample.name().startsWith(ETCD);
     String key = series.metric().key(sample.labels());
-    if (series.metric().kind() == Kind.HISTOGRAM) {
+    if (series.metric().scrape() == Scrape.HISTOGRAM) {
       add(histograms.computeIfAbsent(key, k -> new Histogram()), series.part(), sample);
     } else if (Double.isFinite(sample.value())) {
-      (series.metric().kind() == Kind.COUNTER ? counters : gauges)
+      (series.metric().scrape() == Scrape.GAUGE ? gauges : counters)
           .merge(key, sample.value(), Double::sum);
     }
   }

@@ -7,6 +7,7 @@ import static org.etcdbench.core.util.Units.PERCENT;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.Map;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.SeriesColumn;
 import org.etcdbench.core.result.SeriesPoint;
 
@@ -25,27 +26,24 @@ final class PagePoint {
   }
 
   SeriesPoint at(Instant when, String member) {
-    gauge(SeriesColumn.RSS_BYTES, "process_resident_memory_bytes");
-    gauge(SeriesColumn.LEADER, "etcd_server_is_leader");
-    gauge(SeriesColumn.PROPOSALS_PENDING, "etcd_server_proposals_pending");
-    gauge(SeriesColumn.PROPOSALS_UNAPPLIED, Page.UNAPPLIED);
-    gauge(SeriesColumn.DB_BYTES, "etcd_mvcc_db_total_size_in_bytes");
-    gauge(SeriesColumn.DB_IN_USE_BYTES, "etcd_mvcc_db_total_size_in_use_in_bytes");
-    gauge(SeriesColumn.GOROUTINES, "go_goroutines");
-    rate(SeriesColumn.CPU_PCT, "process_cpu_seconds_total", PERCENT);
-    rate(SeriesColumn.PROPOSALS_PER_SEC, Catalog.COMMITTED, 1);
-    rate(SeriesColumn.SLOW_APPLIES_PER_SEC, "etcd_server_slow_apply_total", 1);
-    rate(
-        SeriesColumn.CLIENT_RECEIVED_BYTES_PER_SEC,
-        "etcd_network_client_grpc_received_bytes_total",
-        1);
-    rate(SeriesColumn.CLIENT_SENT_BYTES_PER_SEC, "etcd_network_client_grpc_sent_bytes_total", 1);
-    rate(SeriesColumn.PEER_RECEIVED_BYTES_PER_SEC, "etcd_network_peer_received_bytes_total", 1);
-    rate(SeriesColumn.PEER_SENT_BYTES_PER_SEC, "etcd_network_peer_sent_bytes_total", 1);
+    gauge(SeriesColumn.RSS_BYTES, EtcdMetric.RESIDENT_BYTES);
+    gauge(SeriesColumn.LEADER, EtcdMetric.IS_LEADER);
+    gauge(SeriesColumn.PROPOSALS_PENDING, EtcdMetric.PENDING_PROPOSALS);
+    gauge(SeriesColumn.PROPOSALS_UNAPPLIED, EtcdMetric.UNAPPLIED);
+    gauge(SeriesColumn.DB_BYTES, EtcdMetric.DB_BYTES);
+    gauge(SeriesColumn.DB_IN_USE_BYTES, EtcdMetric.IN_USE_BYTES);
+    gauge(SeriesColumn.GOROUTINES, EtcdMetric.GOROUTINES);
+    rate(SeriesColumn.CPU_PCT, EtcdMetric.CPU_SECONDS, PERCENT);
+    rate(SeriesColumn.PROPOSALS_PER_SEC, EtcdMetric.COMMITTED, 1);
+    rate(SeriesColumn.SLOW_APPLIES_PER_SEC, EtcdMetric.SLOW_APPLIES, 1);
+    rate(SeriesColumn.CLIENT_RECEIVED_BYTES_PER_SEC, EtcdMetric.CLIENT_RECEIVED_BYTES, 1);
+    rate(SeriesColumn.CLIENT_SENT_BYTES_PER_SEC, EtcdMetric.CLIENT_SENT_BYTES, 1);
+    rate(SeriesColumn.PEER_RECEIVED_BYTES_PER_SEC, EtcdMetric.PEER_RECEIVED_BYTES, 1);
+    rate(SeriesColumn.PEER_SENT_BYTES_PER_SEC, EtcdMetric.PEER_SENT_BYTES, 1);
     heap();
     syncs();
     commits();
-    Growth applies = growth("etcd_server_apply_duration_seconds");
+    Growth applies = growth(EtcdMetric.APPLY);
     if (applies.known) {
       values.put(SeriesColumn.APPLY_BUSY_PCT, PERCENT * applies.sum / seconds);
     }
@@ -54,8 +52,8 @@ final class PagePoint {
 
   /** Go also counts memory that it has reserved and not touched, hence the upper limit. */
   private void heap() {
-    Double obtained = page.gauges().get("go_memstats_sys_bytes");
-    Double released = page.gauges().get("go_memstats_heap_released_bytes");
+    Double obtained = page.gauges().get(EtcdMetric.GO_OBTAINED_BYTES.id());
+    Double released = page.gauges().get(EtcdMetric.GO_RELEASED_BYTES.id());
     Double resident = values.get(SeriesColumn.RSS_BYTES);
     if (obtained != null && released != null && resident != null) {
       values.put(SeriesColumn.HEAP_BYTES, Math.min(resident, obtained - released));
@@ -63,7 +61,7 @@ final class PagePoint {
   }
 
   private void syncs() {
-    Growth syncs = growth("etcd_disk_wal_fsync_duration_seconds");
+    Growth syncs = growth(EtcdMetric.WAL_SYNC);
     if (syncs.known) {
       values.put(SeriesColumn.WAL_SYNCS_PER_SEC, syncs.count / seconds);
       values.put(SeriesColumn.WAL_SYNC_BUSY_PCT, PERCENT * syncs.sum / seconds);
@@ -72,7 +70,7 @@ final class PagePoint {
   }
 
   private void commits() {
-    Growth commits = growth("etcd_disk_backend_commit_duration_seconds");
+    Growth commits = growth(EtcdMetric.BACKEND_COMMIT);
     if (commits.known) {
       values.put(SeriesColumn.BACKEND_COMMITS_PER_SEC, commits.count / seconds);
       mean(SeriesColumn.BACKEND_COMMIT_MEAN_MS, commits);
@@ -85,19 +83,19 @@ final class PagePoint {
     }
   }
 
-  private void gauge(SeriesColumn column, String key) {
-    Double value = page.gauges().get(key);
+  private void gauge(SeriesColumn column, EtcdMetric metric) {
+    Double value = page.gauges().get(metric.id());
     if (value != null) {
       values.put(column, value);
     }
   }
 
   /** Sets a counter's rate over all its series, unless it decreased because of a restart. */
-  private void rate(SeriesColumn column, String name, double factor) {
+  private void rate(SeriesColumn column, EtcdMetric metric, double factor) {
     double grown = 0;
     boolean known = false;
     for (Map.Entry<String, Double> counter : page.counters().entrySet()) {
-      if (isOf(name, counter.getKey())) {
+      if (metric.hasKey(counter.getKey())) {
         grown += counter.getValue() - before.counters().getOrDefault(counter.getKey(), 0.0);
         known = true;
       }
@@ -110,12 +108,12 @@ final class PagePoint {
   private record Growth(boolean known, double count, double sum) {}
 
   /** A histogram's increase, summed over all its series. */
-  private Growth growth(String name) {
+  private Growth growth(EtcdMetric metric) {
     double count = 0;
     double sum = 0;
     boolean known = false;
     for (Map.Entry<String, Page.Histogram> histogram : page.histograms().entrySet()) {
-      if (isOf(name, histogram.getKey())) {
+      if (metric.hasKey(histogram.getKey())) {
         Page.Histogram old = before.histograms().get(histogram.getKey());
         count += histogram.getValue().count() - (old == null ? 0 : old.count());
         sum += histogram.getValue().sum() - (old == null ? 0 : old.sum());
@@ -123,10 +121,5 @@ final class PagePoint {
       }
     }
     return new Growth(known && count >= 0 && sum >= 0, count, sum);
-  }
-
-  private static boolean isOf(String name, String key) {
-    return key.startsWith(name)
-        && (key.length() == name.length() || key.charAt(name.length()) == '{');
   }
 }

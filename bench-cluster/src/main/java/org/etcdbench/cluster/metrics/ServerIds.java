@@ -5,11 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.etcdbench.core.result.EtcdMetric;
 import org.jspecify.annotations.Nullable;
 
 /** Reads which member a metrics page describes. Every etcd since 3.3 states that. */
 public final class ServerIds {
-  private static final String METRIC = "etcd_server_id{";
+  private static final String METRIC = EtcdMetric.SERVER_ID + "{";
   private static final Pattern LABEL = Pattern.compile("[{,]server_id=\"([0-9a-f]{1,16})\"");
 
   private ServerIds() {}

@@ -26,6 +26,7 @@ import org.etcdbench.cluster.local.MemberLog;
 import org.etcdbench.cluster.local.Readiness;
 import org.etcdbench.cluster.metrics.LifetimeReader;
 import org.etcdbench.core.access.Access;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.MetricReading;
 
 /**
@@ -35,7 +36,6 @@ import org.etcdbench.core.result.MetricReading;
  */
 record Preflight(
     Deployment deployment, Path scratch, HostProblems problems, Consumer<String> warnings) {
-  private static final String WAL_FSYNC = "etcd_disk_wal_fsync_duration_seconds";
 
   /** The median of the batches is used, so one stall does not make a disk look slow. */
   private static final int BATCHES = 3;
@@ -217,7 +217,7 @@ record Preflight(
       throws IOException, InterruptedException {
     return metrics
         .read(page)
-        .histogram(WAL_FSYNC)
-        .orElseThrow(() -> new IOException("etcd does not report " + WAL_FSYNC));
+        .histogram(EtcdMetric.WAL_SYNC.id())
+        .orElseThrow(() -> new IOException("etcd does not report " + EtcdMetric.WAL_SYNC));
   }
 }

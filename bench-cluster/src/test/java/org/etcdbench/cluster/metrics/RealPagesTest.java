@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.etcdbench.core.result.EtcdMetric;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,7 +54,7 @@ class RealPagesTest {
     assertThat(page.gauges())
         .containsEntry("etcd_server_is_leader", 1.0)
         .containsEntry("etcd_server_has_leader", 1.0)
-        .containsKey(Page.UNAPPLIED);
+        .containsKey(EtcdMetric.UNAPPLIED.id());
     Page.Histogram syncs = page.histograms().get("etcd_disk_wal_fsync_duration_seconds");
     assertThat(syncs.count()).isPositive();
     assertThat(syncs.sum()).isPositive();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.cluster.metrics.LifetimeReader.Lifetime;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.RoundTrips;
 
@@ -16,7 +17,6 @@ import org.etcdbench.core.result.RoundTrips;
  * each time, which with TLS takes two more round trips and the CPU time of a handshake.
  */
 public final class PeerRoundTrips {
-  private static final String METRIC = "etcd_network_peer_round_trip_time_seconds";
 
   // from rafthttp/probing_status.go and xiang90/probing
   private static final int PROBERS = 2;
@@ -43,7 +43,7 @@ public final class PeerRoundTrips {
     Map<String, Double> limited = new HashMap<>(measured.toLeaderMs());
     for (MemberStatus member : members) {
       ofLeader
-          .histogram(METRIC + "{To=" + member.id() + "}")
+          .histogram(EtcdMetric.PEER_ROUND_TRIP + "{To=" + member.id() + "}")
           .flatMap(reports -> capMs(reports.count(), reports.mean().orElse(0)))
           .ifPresent(
               ms -> limited.computeIfPresent(member.name(), (name, own) -> Math.min(own, ms)));

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading.Counter;
 import org.etcdbench.core.util.Units;
@@ -55,7 +56,7 @@ final class ProcessUse {
   MemberMetrics addTo(MemberMetrics member) {
     Double ran = ranSeconds.get(member.member());
     double reported =
-        member.counter("process_cpu_seconds_total").map(Counter::increase).orElse(Double.NaN);
+        member.counter(EtcdMetric.CPU_SECONDS.id()).map(Counter::increase).orElse(Double.NaN);
     if (ran == null
         || !(ran > 0 && Math.abs(ran - reported) <= SLACK_SECONDS + SLACK_SHARE * ran)) {
       return member;

@@ -3,6 +3,7 @@ package org.etcdbench.diagnose.capture;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
 
@@ -22,15 +23,13 @@ record ClientCalls(
     long watches,
     Sent sent,
     boolean complete) {
-  private static final String SERVED = "grpc_server_handled_total{grpc_code=OK,grpc_method=%s}";
+  private static final String SERVED = EtcdMetric.GRPC_HANDLED + "{grpc_code=OK,grpc_method=%s}";
   private static final String RANGES = SERVED.formatted("Range");
   private static final String STREAMED_RANGES = SERVED.formatted("RangeStream");
   private static final String PUTS = SERVED.formatted("Put");
   private static final String TXNS = SERVED.formatted("Txn");
   private static final String LEASES = SERVED.formatted("LeaseGrant");
-  private static final String WATCHES = "etcd_debugging_mvcc_watcher_total";
-  private static final String WATCH_ANSWERS = "grpc_server_msg_sent_total{grpc_method=Watch}";
-  private static final String SENT_BYTES = "etcd_network_client_grpc_sent_bytes_total";
+  private static final String WATCH_ANSWERS = EtcdMetric.GRPC_SENT + "{grpc_method=Watch}";
 
   /** The size of a write response, which is little more than a header. */
   private static final int SMALL_ANSWER_BYTES = 35;
@@ -58,7 +57,7 @@ record ClientCalls(
     }
     Sent sent =
         new Sent(
-            count(withMetrics, SENT_BYTES),
+            count(withMetrics, EtcdMetric.CLIENT_SENT_BYTES.id()),
             count(withMetrics, WATCH_ANSWERS),
             count(withMetrics, RANGES) + count(withMetrics, STREAMED_RANGES),
             count(withMetrics, PUTS) + count(withMetrics, TXNS));
@@ -69,7 +68,7 @@ record ClientCalls(
             perSec(withMetrics, TXNS),
             perSec(withMetrics, LEASES),
             withMetrics.stream()
-                .flatMap(member -> member.gauge(WATCHES).stream())
+                .flatMap(member -> member.gauge(EtcdMetric.WATCHERS.id()).stream())
                 .mapToLong(gauge -> Math.round(gauge.first()))
                 .sum(),
             sent,
@@ -78,7 +77,7 @@ record ClientCalls(
 
   /** Whether the member's counters cover the whole capture. */
   static boolean hasMetrics(MemberMetrics member) {
-    return member.perSec(SENT_BYTES).isPresent();
+    return member.perSec(EtcdMetric.CLIENT_SENT_BYTES.id()).isPresent();
   }
 
   static String missingReason(MemberMetrics member) {

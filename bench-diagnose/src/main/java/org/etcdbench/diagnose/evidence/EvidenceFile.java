@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.text.TextFile;
 import org.etcdbench.diagnose.log.LogException;
 import org.etcdbench.diagnose.log.LogInput;
@@ -329,7 +330,7 @@ final class EvidenceFile {
     if (dump.isPresent()) {
       formats.add(EvidenceFormat.METRICS);
       Optional<String> id =
-          line.startsWith("etcd_server_id{") ? dump.get().memberId() : Optional.empty();
+          EtcdMetric.SERVER_ID.hasKey(line) ? dump.get().memberId() : Optional.empty();
       if (id.isPresent()) {
         transcript.mark(new Page(id.get(), dump.get()));
       }

@@ -69,7 +69,7 @@ final class QuantileResults {
     Matcher query = QUERY.matcher(CharMatcher.whitespace().removeFrom(line));
     return query.matches()
         ? Stream.of(LatencyMetric.values())
-            .filter(one -> one != LatencyMetric.REQUEST && one.metric().equals(query.group(1)))
+            .filter(one -> one != LatencyMetric.REQUEST && one.metric().id().equals(query.group(1)))
             .findFirst()
         : Optional.empty();
   }

@@ -9,6 +9,7 @@ import org.etcdbench.cluster.ControlPlane;
 import org.etcdbench.cluster.Leadership;
 import org.etcdbench.cluster.Patience;
 import org.etcdbench.cluster.metrics.LifetimeReader.Lifetime;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Topic;
 import org.etcdbench.core.result.member.Check.Verdict;
@@ -72,14 +73,14 @@ final class LeaderWatch {
     String seen =
         new TreeMap<>(lifetimes)
             .entrySet().stream()
-                .filter(of -> of.getValue().value(LifetimeChecks.LEADER_CHANGES).isPresent())
+                .filter(of -> of.getValue().value(EtcdMetric.LEADER_CHANGES.id()).isPresent())
                 .map(of -> of.getKey() + " " + seen(of.getValue()))
                 .collect(Collectors.joining(", "));
     return seen.isEmpty() ? "" : "; leader changes since startup: " + seen;
   }
 
   private static String seen(Lifetime lifetime) {
-    return Math.round(lifetime.value(LifetimeChecks.LEADER_CHANGES).orElseThrow())
+    return Math.round(lifetime.value(EtcdMetric.LEADER_CHANGES.id()).orElseThrow())
         + lifetime.age().map(age -> " in " + Units.age(age)).orElse("");
   }
 
@@ -89,7 +90,7 @@ final class LeaderWatch {
 
   /** Whether the average rate of leader changes since startup reaches the alert threshold. */
   private static boolean often(Lifetime lifetime) {
-    double changes = lifetime.value(LifetimeChecks.LEADER_CHANGES).orElse(0);
+    double changes = lifetime.value(EtcdMetric.LEADER_CHANGES.id()).orElse(0);
     double spans =
         lifetime.age().map(age -> (double) age.toMillis() / ALERT_WINDOW.toMillis()).orElse(1.0);
     return changes >= ALERT_CHANGES && changes / Math.max(1, spans) >= ALERT_CHANGES;

@@ -5,6 +5,7 @@ import static org.etcdbench.core.util.Units.NS_PER_S;
 import java.util.Optional;
 import org.etcdbench.cluster.metrics.LifetimeReader.Lifetime;
 import org.etcdbench.cluster.metrics.MemberFiles;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.MetricReading.Histogram;
 import org.etcdbench.core.result.MetricReading.Quantile;
 import org.etcdbench.core.result.member.Check;
@@ -22,10 +23,6 @@ final class LifetimeChecks {
   /** The minimum sample size, which puts ten observations above the 99th percentile. */
   static final long MIN_SAMPLES = 1_000;
 
-  static final String LEADER_CHANGES = "etcd_server_leader_changes_seen_total";
-
-  private static final String WAL_FSYNC = LatencyMetric.WAL_SYNC.metric();
-  private static final String BACKEND_COMMIT = LatencyMetric.COMMIT.metric();
   private static final double FILES_SHARE = 0.8;
 
   private LifetimeChecks() {}
@@ -34,13 +31,13 @@ final class LifetimeChecks {
   private enum Observed {
     WAL(
         Topic.WAL_FSYNC,
-        WAL_FSYNC,
+        EtcdMetric.WAL_SYNC.id(),
         LatencyMetric.WAL_SYNC.limitMs(),
         "syncs",
         "failed to send out heartbeat on time"),
     COMMIT(
         Topic.BACKEND_COMMIT,
-        BACKEND_COMMIT,
+        EtcdMetric.BACKEND_COMMIT.id(),
         LatencyMetric.COMMIT.limitMs(),
         "commits",
         "apply entries took too long");

@@ -10,6 +10,7 @@ import org.etcdbench.cluster.ControlPlane;
 import org.etcdbench.cluster.metrics.LifetimeReader.Lifetime;
 import org.etcdbench.core.observe.PeerRoundTrips;
 import org.etcdbench.core.result.ClusterSnapshot;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.RoundTrips;
@@ -27,8 +28,6 @@ import org.etcdbench.core.util.Words;
  * @param lifetimes the members' metrics since they started, by name
  */
 record QuorumCheck(ClusterSnapshot cluster, Map<String, Lifetime> lifetimes) {
-  private static final String WAL_FSYNC = "etcd_disk_wal_fsync_duration_seconds";
-  private static final String BACKEND_COMMIT = "etcd_disk_backend_commit_duration_seconds";
 
   Check check(ControlPlane control) throws InterruptedException {
     Optional<MemberStatus> leader =
@@ -92,7 +91,9 @@ record QuorumCheck(ClusterSnapshot cluster, Map<String, Lifetime> lifetimes) {
   }
 
   private Optional<MetricReading.Histogram> syncs(String member) {
-    return lifetime(member).histogram(WAL_FSYNC).filter(syncs -> syncs.count() >= MIN_SYNCS);
+    return lifetime(member)
+        .histogram(EtcdMetric.WAL_SYNC.id())
+        .filter(syncs -> syncs.count() >= MIN_SYNCS);
   }
 
   private MemberTiming timing(String member, double roundTripMs) {
@@ -100,7 +101,7 @@ record QuorumCheck(ClusterSnapshot cluster, Map<String, Lifetime> lifetimes) {
         member,
         meanMs(syncs(member)),
         roundTripMs,
-        meanMs(lifetime(member).histogram(BACKEND_COMMIT)));
+        meanMs(lifetime(member).histogram(EtcdMetric.BACKEND_COMMIT.id())));
   }
 
   private static double meanMs(Optional<MetricReading.Histogram> histogram) {

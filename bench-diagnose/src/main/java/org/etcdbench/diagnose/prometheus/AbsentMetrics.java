@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.util.Words;
 import org.etcdbench.diagnose.rules.Conclusions;
-import org.etcdbench.diagnose.rules.Stalls;
 
 /** Says which checks are impossible because the server does not keep their metrics. */
 final class AbsentMetrics {
@@ -21,21 +21,21 @@ final class AbsentMetrics {
           Map.of(
               "up",
               "failed scrapes",
-              "process_start_time_seconds",
+              EtcdMetric.START_TIME.id(),
               "restarts",
-              "process_open_fds",
+              EtcdMetric.OPEN_FILES.id(),
               "open files",
-              "etcd_server_version",
+              EtcdMetric.SERVER_VERSION.id(),
               "known bugs",
-              "etcd_server_slow_apply_total",
+              EtcdMetric.SLOW_APPLIES.id(),
               "slow applies",
-              Stalls.LATE_HEARTBEATS,
+              EtcdMetric.LATE_HEARTBEATS.id(),
               "late heartbeats",
-              "etcd_server_proposals_failed_total",
+              EtcdMetric.FAILED_PROPOSALS.id(),
               "failed proposals",
-              "grpc_server_handled_total",
+              EtcdMetric.GRPC_HANDLED.id(),
               "failed requests",
-              "etcd_mvcc_db_total_size_in_use_in_bytes",
+              EtcdMetric.IN_USE_BYTES.id(),
               "free space in the databases"));
 
   private AbsentMetrics() {}

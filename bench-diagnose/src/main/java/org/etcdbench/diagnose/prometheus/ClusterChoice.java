@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.util.Median;
 import org.etcdbench.core.util.ShellWords;
 import org.etcdbench.diagnose.rules.EvidenceException;
@@ -37,7 +38,7 @@ record ClusterChoice(Prometheus server, TimeGrid grid) {
       throw new EvidenceException(
           "--prometheus",
           "no series matches "
-              + asked.of(SignalQueries.HAS_LEADER)
+              + asked.of(EtcdMetric.HAS_LEADER.id())
               + " in this period; check the selector, and that Prometheus scrapes the members");
     }
     if (clusters.size() > 1) {
@@ -71,7 +72,7 @@ record ClusterChoice(Prometheus server, TimeGrid grid) {
         "count by (%s) (count_over_time(%s[%ss]))"
             .formatted(
                 String.join(",", CLUSTER_LABELS),
-                asked.of(SignalQueries.HAS_LEADER),
+                asked.of(EtcdMetric.HAS_LEADER.id()),
                 grid.stepSec() * grid.points());
     return server.at(grid.until(), query).valueStream().map(one -> one.path("metric")).toList();
   }

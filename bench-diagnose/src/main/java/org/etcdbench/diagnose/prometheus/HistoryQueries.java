@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.util.Median;
 import org.etcdbench.diagnose.rules.Conclusions;
 import org.etcdbench.diagnose.rules.EvidenceException;
@@ -96,7 +97,7 @@ public final class HistoryQueries {
 
   /** The members' usual interval, at the end of the period or of their data. */
   private Duration scrapeInterval(LabelSelector cluster) throws IOException, InterruptedException {
-    String series = cluster.of(SignalQueries.HAS_LEADER);
+    String series = cluster.of(EtcdMetric.HAS_LEADER.id());
     String window = "[" + SAMPLED.toSeconds() + "s]";
     Optional<Duration> atEnd = interval(server.at(grid.until(), series + window));
     if (atEnd.isPresent()) {
@@ -134,11 +135,12 @@ public final class HistoryQueries {
   private List<MemberNames.Target> targets(LabelSelector cluster, Windows windows)
       throws IOException, InterruptedException {
     JsonNode reply =
-        server.range(grid, SignalQueries.targets(cluster, "etcd_server_id", grid, windows));
+        server.range(
+            grid, SignalQueries.targets(cluster, EtcdMetric.SERVER_ID.id(), grid, windows));
     if (reply.isEmpty()) {
       reply =
           server.range(
-              grid, SignalQueries.targets(cluster, SignalQueries.HAS_LEADER, grid, windows));
+              grid, SignalQueries.targets(cluster, EtcdMetric.HAS_LEADER.id(), grid, windows));
     }
     return reply
         .valueStream()
@@ -212,7 +214,7 @@ public final class HistoryQueries {
         "count by (%s, server_version) (%s)"
             .formatted(
                 names.labels(),
-                SignalQueries.latest(cluster.of("etcd_server_version"), scrape, ""));
+                SignalQueries.latest(cluster.of(EtcdMetric.SERVER_VERSION.id()), scrape, ""));
     attempt("known bugs", () -> server.at(time, versions)).stream()
         .flatMap(JsonNode::valueStream)
         .map(HistoryQueries::labels)

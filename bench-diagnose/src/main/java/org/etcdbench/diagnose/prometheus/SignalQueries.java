@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.verdict.cause.LatencyMetric;
 import org.etcdbench.core.verdict.cause.WatcherDelays;
 import org.etcdbench.diagnose.rules.MetricRules;
@@ -18,9 +19,6 @@ import org.etcdbench.diagnose.rules.Windows;
  * @param memberLabel the labels that tell members apart, separated by commas
  */
 record SignalQueries(LabelSelector cluster, String memberLabel, TimeGrid grid, Windows windows) {
-  static final String HAS_LEADER = "etcd_server_has_leader";
-
-  private static final String IS_LEADER = "etcd_server_is_leader";
 
   /** The label with the ID of a peer. */
   static final String PEER = "To";
@@ -33,10 +31,10 @@ record SignalQueries(LabelSelector cluster, String memberLabel, TimeGrid grid, W
     return switch (signal) {
       case UP -> perMember(share("up"));
       // every server that scrapes a member gets the same value, so the worst is the true one
-      case HAS_LEADER -> "min by (" + memberLabel + ") (" + share(HAS_LEADER) + ")";
-      case IS_LEADER -> gauge(IS_LEADER);
-      case LEADER_CHANGES -> gauge("etcd_server_leader_changes_seen_total");
-      case START_TIME -> ofMembers(gauge("process_start_time_seconds"));
+      case HAS_LEADER -> "min by (" + memberLabel + ") (" + share(EtcdMetric.HAS_LEADER.id()) + ")";
+      case IS_LEADER -> gauge(EtcdMetric.IS_LEADER);
+      case LEADER_CHANGES -> gauge(EtcdMetric.LEADER_CHANGES);
+      case START_TIME -> ofMembers(gauge(EtcdMetric.START_TIME));
       case WAL_SYNC_P99_MS -> p99Ms(LatencyMetric.WAL_SYNC, cluster);
       case COMMIT_P99_MS -> p99Ms(LatencyMetric.COMMIT, cluster);
       case ROUND_TRIP_P99_MS -> p99Ms(LatencyMetric.ROUND_TRIP, cluster);
@@ -44,23 +42,26 @@ record SignalQueries(LabelSelector cluster, String memberLabel, TimeGrid grid, W
       case SLOW_APPLY_SHARE ->
           "(%s > %s) / (%s > 0)"
               .formatted(
-                  rate("etcd_server_slow_apply_total"),
+                  rate(EtcdMetric.SLOW_APPLIES),
                   MIN_SLOW_PER_SEC,
                   MetricRules.APPLIED.stream().map(this::rate).collect(Collectors.joining(" + ")));
       case BLOCKED_APPLIES_PER_SEC -> blockedByWatchers();
-      case LONG_SYNCS_PER_SEC -> above(LatencyMetric.WAL_SYNC.metric(), Stalls.LONG_SYNC_SEC);
-      case LATE_HEARTBEATS_PER_SEC -> rate(Stalls.LATE_HEARTBEATS);
+      case LONG_SYNCS_PER_SEC -> above(EtcdMetric.WAL_SYNC, Stalls.LONG_SYNC_SEC);
+      case LATE_HEARTBEATS_PER_SEC -> rate(EtcdMetric.LATE_HEARTBEATS);
       case PEER_FAILURES_PER_SEC ->
-          "max by (" + PEER + ") (" + rates(cluster, "etcd_network_peer_sent_failures_total") + ")";
-      // etcd 3.3 has only the older names
-      case WRITES_PER_SEC -> writes("etcd_mvcc") + " or " + writes("etcd_debugging_mvcc");
-      case READS_PER_SEC -> rate("etcd_mvcc_range_total");
-      case FAILED_PROPOSALS_PER_SEC -> rate("etcd_server_proposals_failed_total");
+          "max by (" + PEER + ") (" + rates(cluster, EtcdMetric.PEER_SEND_FAILURES.id()) + ")";
+      case WRITES_PER_SEC ->
+          total(EtcdMetric.PUTS, EtcdMetric.DELETES)
+              + " or "
+              + total(EtcdMetric.PUTS_BEFORE_3_4, EtcdMetric.DELETES_BEFORE_3_4);
+      case READS_PER_SEC -> rate(EtcdMetric.RANGES);
+      case FAILED_PROPOSALS_PER_SEC -> rate(EtcdMetric.FAILED_PROPOSALS);
       case FAILED_REQUEST_SHARE -> failedShare();
-      case FILES_SHARE -> ofMembers(gauge("process_open_fds") + " / " + gauge("process_max_fds"));
-      case DB_BYTES -> gauge("etcd_mvcc_db_total_size_in_bytes");
-      case IN_USE_BYTES -> gauge("etcd_mvcc_db_total_size_in_use_in_bytes");
-      case QUOTA_BYTES -> gauge("etcd_server_quota_backend_bytes");
+      case FILES_SHARE ->
+          ofMembers(gauge(EtcdMetric.OPEN_FILES) + " / " + gauge(EtcdMetric.MAX_FILES));
+      case DB_BYTES -> gauge(EtcdMetric.DB_BYTES);
+      case IN_USE_BYTES -> gauge(EtcdMetric.IN_USE_BYTES);
+      case QUOTA_BYTES -> gauge(EtcdMetric.QUOTA_BYTES);
       default -> throw new IllegalArgumentException(signal + " is not a time series");
     };
   }
@@ -75,7 +76,7 @@ record SignalQueries(LabelSelector cluster, String memberLabel, TimeGrid grid, W
    * a little shorter than the step, because before version 3 it includes both of its ends.
    */
   String electionsWon(Duration interval) {
-    String series = cluster.of(IS_LEADER);
+    String series = cluster.of(EtcdMetric.IS_LEADER.id());
     return "count_over_time((%s > %s)[%sms:%ss])"
         .formatted(
             perMember(latest(series, windows.scrape(), grid.offset(Duration.ZERO))),
@@ -92,7 +93,7 @@ record SignalQueries(LabelSelector cluster, String memberLabel, TimeGrid grid, W
                 .formatted(
                     cluster.of(name), windows.gauge().toSeconds(), grid.offset(Duration.ZERO));
     return "(%s * 0 + 1) * ignoring (server_id) group_left () %s or %1$s * 0 + 1"
-        .formatted(seen.apply(metric), seen.apply("process_start_time_seconds"));
+        .formatted(seen.apply(metric), seen.apply(EtcdMetric.START_TIME.id()));
   }
 
   /** The last sample of each series. By itself, Prometheus looks back only 5 minutes. */
@@ -100,6 +101,10 @@ record SignalQueries(LabelSelector cluster, String memberLabel, TimeGrid grid, W
     return scrape.compareTo(Windows.USUAL_SCRAPE) <= 0
         ? series + offset
         : "last_over_time(" + series + "[" + scrape.toSeconds() + "s]" + offset + ")";
+  }
+
+  private String gauge(EtcdMetric metric) {
+    return gauge(metric.id());
   }
 
   private String gauge(String metric) {
@@ -116,15 +121,15 @@ record SignalQueries(LabelSelector cluster, String memberLabel, TimeGrid grid, W
 
   /** Every Go program has the process metrics. */
   private String ofMembers(String series) {
-    return series + " and " + gauge(HAS_LEADER);
+    return series + " and " + gauge(EtcdMetric.HAS_LEADER);
   }
 
   private String rates(LabelSelector selector, String metric) {
     return "rate(" + over(selector, metric, windows.rate()) + ")";
   }
 
-  private String rate(String metric) {
-    return perMember(rates(cluster, metric));
+  private String rate(EtcdMetric metric) {
+    return perMember(rates(cluster, metric.id()));
   }
 
   /**
@@ -133,37 +138,38 @@ record SignalQueries(LabelSelector cluster, String memberLabel, TimeGrid grid, W
   private String blockedByWatchers() {
     List<String> ways = new ArrayList<>();
     for (WatcherDelays.Threshold threshold : WatcherDelays.Threshold.values()) {
-      ways.add(frequent(above(WatcherDelays.APPLIES, threshold.applySeconds()), threshold));
+      ways.add(frequent(above(EtcdMetric.APPLY, threshold.applySeconds()), threshold));
     }
     String withoutHistogram =
         "(%s unless %s)"
-            .formatted(rate(WatcherDelays.SLOW_APPLIES), gauge(WatcherDelays.APPLIES + "_count"));
+            .formatted(rate(EtcdMetric.SLOW_APPLIES), gauge(EtcdMetric.APPLY + "_count"));
     ways.add(frequent(withoutHistogram, WatcherDelays.Threshold.LONG));
     return "(%s) and %s > 0"
         .formatted(
             String.join(" or ", ways),
             perMember(
                 "quantile_over_time(0.75, "
-                    + over(cluster, WatcherDelays.SLOW_WATCHERS, windows.rate())
+                    + over(cluster, EtcdMetric.SLOW_WATCHERS.id(), windows.rate())
                     + ")"));
   }
 
   private String frequent(String blocked, WatcherDelays.Threshold threshold) {
-    String commits = "(" + rate(LatencyMetric.COMMIT.metric() + "_count") + " > 0)";
-    String passes = rate(WatcherDelays.EVENTS) + " / " + WatcherDelays.MIN_EVENTS_PER_PASS;
+    String commits =
+        "(" + perMember(rates(cluster, EtcdMetric.BACKEND_COMMIT + "_count")) + " > 0)";
+    String passes = rate(EtcdMetric.EVENTS) + " / " + WatcherDelays.MIN_EVENTS_PER_PASS;
     return "(%1$s > %2$s > %3$s * %4$s >= %5$s * %6$s and (%1$s <= %7$s or %6$s <= %7$s))"
         .formatted(
             blocked,
             MIN_SLOW_PER_SEC,
             WatcherDelays.MIN_BLOCKED_PER_SLOW_COMMIT,
-            above(LatencyMetric.COMMIT.metric(), threshold.commitSeconds()),
+            above(EtcdMetric.BACKEND_COMMIT, threshold.commitSeconds()),
             WatcherDelays.MIN_BLOCKED_PER_COMMIT,
             commits,
             passes);
   }
 
   /** The rate of a histogram's observations that exceed one of its bounds. */
-  private String above(String histogram, double bound) {
+  private String above(EtcdMetric histogram, double bound) {
     return perMember(
         "sum without (op, success, version) (%s - ignoring (le) %s)"
             .formatted(
@@ -171,8 +177,8 @@ record SignalQueries(LabelSelector cluster, String memberLabel, TimeGrid grid, W
                 rates(cluster.and("le", "=", Double.toString(bound)), histogram + "_bucket")));
   }
 
-  private String writes(String prefix) {
-    return rate(prefix + "_put_total") + " + " + rate(prefix + "_delete_total");
+  private String total(EtcdMetric first, EtcdMetric second) {
+    return rate(first) + " + " + rate(second);
   }
 
   private LabelSelector clients() {
@@ -184,7 +190,7 @@ record SignalQueries(LabelSelector cluster, String memberLabel, TimeGrid grid, W
    */
   private String failedShare() {
     String sum = "sum by (" + memberLabel + ") (%s)";
-    String handled = "grpc_server_handled_total";
+    String handled = EtcdMetric.GRPC_HANDLED.id();
     String failed =
         sum.formatted(
             rates(
@@ -196,7 +202,9 @@ record SignalQueries(LabelSelector cluster, String memberLabel, TimeGrid grid, W
             ok,
             failed,
             perMember(
-                "max_over_time(" + over(cluster, "etcd_server_is_learner", windows.rate()) + ")"));
+                "max_over_time("
+                    + over(cluster, EtcdMetric.IS_LEARNER.id(), windows.rate())
+                    + ")"));
   }
 
   /** Takes the slowest peer of a round trip. The comparison drops the NaN of an idle period. */

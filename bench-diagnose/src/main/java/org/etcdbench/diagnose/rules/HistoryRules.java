@@ -18,6 +18,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.core.util.Words;
 import org.etcdbench.core.verdict.cause.LatencyMetric;
@@ -299,7 +300,7 @@ public final class HistoryRules {
       } else {
         found.missing(
             "the history of leader changes",
-            "Check that Prometheus keeps etcd_server_leader_changes_seen_total.");
+            "Check that Prometheus keeps " + EtcdMetric.LEADER_CHANGES + ".");
       }
       return;
     }
@@ -367,6 +368,6 @@ public final class HistoryRules {
                             Units.number(peak), history.time(Doubles.indexOf(writes, peak)))),
             () ->
                 found.missing(
-                    "the write rate", "Check that Prometheus keeps etcd_mvcc_put_total."));
+                    "the write rate", "Check that Prometheus keeps " + EtcdMetric.PUTS + "."));
   }
 }

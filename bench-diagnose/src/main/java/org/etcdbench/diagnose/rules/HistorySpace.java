@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.DoubleStream;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.core.util.Words;
 import org.etcdbench.diagnose.fault.Fault;
@@ -54,7 +55,7 @@ record HistorySpace(History history, Conclusions found) {
       found.missing(
           "the current database size and quota"
               + (withSize.isEmpty() ? "" : " of " + Words.list(without)),
-          "Check that Prometheus has etcd_mvcc_db_total_size_in_bytes at the end of the period.");
+          "Check that Prometheus has " + EtcdMetric.DB_BYTES + " at the end of the period.");
     }
   }
 
@@ -118,7 +119,7 @@ record HistorySpace(History history, Conclusions found) {
     if (Double.isNaN(history.last(Signal.QUOTA_BYTES, growth.member()))) {
       found.missing(
           "when the quota will be reached",
-          "Check that Prometheus keeps etcd_server_quota_backend_bytes.");
+          "Check that Prometheus keeps " + EtcdMetric.QUOTA_BYTES + ".");
     }
   }
 

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.core.util.Words;
 import org.etcdbench.diagnose.fault.Fault;
@@ -30,7 +31,7 @@ final class LeaderChanges {
    * @param length that of the period, if known
    */
   void add(String member, MetricsDump dump, String period, Optional<Duration> length) {
-    long changes = (long) dump.sum("etcd_server_leader_changes_seen_total").orElse(0);
+    long changes = (long) dump.sum(EtcdMetric.LEADER_CHANGES).orElse(0);
     boolean total = period.equals(MetricsDump.SINCE_START);
     // the first leader after the start counts as a change
     if (changes > (total ? 1 : 0)) {

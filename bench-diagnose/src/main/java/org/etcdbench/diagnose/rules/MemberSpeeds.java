@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.etcdbench.core.observe.PeerRoundTrips;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.verdict.cause.LatencyMetric;
 
 /**
@@ -93,7 +94,7 @@ public record MemberSpeeds(List<Member> members, boolean all, boolean recent) {
   }
 
   private static boolean hasSyncs(MetricsDump counts, int atLeast) {
-    return counts.observations(LatencyMetric.WAL_SYNC.metric()) >= atLeast
+    return counts.observations(EtcdMetric.WAL_SYNC) >= atLeast
         && counts.meanMs(LatencyMetric.WAL_SYNC).isPresent();
   }
 
@@ -107,7 +108,7 @@ public record MemberSpeeds(List<Member> members, boolean all, boolean recent) {
   private static Optional<Double> roundTripMs(
       MetricsDump leader, MetricsDump follower, Map<String, Double> timedMs) {
     String id = follower.memberId().orElse("");
-    String metric = LatencyMetric.ROUND_TRIP.metric();
+    EtcdMetric metric = EtcdMetric.PEER_ROUND_TRIP;
     Predicate<Map<String, String>> toFollower = labels -> id.equals(labels.get("To"));
     double reports = leader.sum(metric + "_count", toFollower).orElse(0);
     double totalSec = leader.sum(metric + "_sum", toFollower).orElse(0);

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.core.verdict.cause.LatencyMetric;
 import org.etcdbench.diagnose.fault.Fault;
@@ -36,8 +37,8 @@ public final class MetricRules {
   static final double MAX_SLOW_APPLY_SHARE = 0.01;
 
   /** The requests that etcd applies or reads locally. */
-  public static final List<String> APPLIED =
-      List.of("etcd_mvcc_range_total", "etcd_mvcc_put_total", "etcd_mvcc_delete_total");
+  public static final List<EtcdMetric> APPLIED =
+      List.of(EtcdMetric.RANGES, EtcdMetric.PUTS, EtcdMetric.DELETES);
 
   /** A healthy login takes 50 to 200 ms for bcrypt, and a few at once may share a CPU. */
   private static final int MAX_LOGIN_MS = 1000;
@@ -163,7 +164,7 @@ public final class MetricRules {
           "rates, because the time between the dumps is unknown", "Give it with --interval.");
     } else if (periods.size() > 1) {
       MetricsDump counts = periods.get(0).counts();
-      Stream.of("etcd_mvcc_put_total", "etcd_debugging_mvcc_put_total")
+      Stream.of(EtcdMetric.PUTS, EtcdMetric.PUTS_BEFORE_3_4)
           .flatMapToDouble(name -> counts.sum(name).stream())
           .findFirst()
           .ifPresent(puts -> putsPerSec.add(puts * Units.MS_PER_S / interval.get().toMillis()));
@@ -183,7 +184,7 @@ public final class MetricRules {
         metric == LatencyMetric.ROUND_TRIP
             && !reported
             && last.uptime().isPresent()
-            && last.sum("etcd_network_peer_sent_bytes_total").isEmpty();
+            && last.sum(EtcdMetric.PEER_SENT_BYTES).isEmpty();
     if (!judged && metric != LatencyMetric.REQUEST && !alone) {
       found.missing(
           metric.noun(),
@@ -219,7 +220,7 @@ public final class MetricRules {
    * Most clusters have few logins, so the lack of a p99 matters only if they were slow on average.
    */
   private void fewLogins(MetricsDump dump) {
-    String metric = LatencyMetric.REQUEST.metric();
+    EtcdMetric metric = EtcdMetric.GRPC_HANDLING;
     double logins = dump.sum(metric + "_count", MetricRules::isLogin).orElse(0);
     double totalMs = Units.MS_PER_S * dump.sum(metric + "_sum", MetricRules::isLogin).orElse(0);
     if (logins > 0
@@ -234,7 +235,7 @@ public final class MetricRules {
   /** Only failures that are known to be current can be critical. */
   private void failedRequests(Period period, boolean current) {
     Predicate<Map<String, String>> ofClients = MetricsDump::ofClients;
-    String handled = "grpc_server_handled_total";
+    String handled = EtcdMetric.GRPC_HANDLED.id();
     double all = period.counts().sum(handled, ofClients).orElse(0);
     double failed =
         period
@@ -260,7 +261,7 @@ public final class MetricRules {
   }
 
   private void slowApplies(Period period) {
-    double slow = period.counts().sum("etcd_server_slow_apply_total").orElse(0);
+    double slow = period.counts().sum(EtcdMetric.SLOW_APPLIES).orElse(0);
     double all = APPLIED.stream().mapToDouble(name -> period.counts().sum(name).orElse(0)).sum();
     if (slow >= MIN_SLOW_APPLIES && slow <= all && slow > MAX_SLOW_APPLY_SHARE * all) {
       found.add(
@@ -276,7 +277,7 @@ public final class MetricRules {
   }
 
   private void failedProposals(Period period) {
-    long proposals = (long) period.counts().sum("etcd_server_proposals_failed_total").orElse(0);
+    long proposals = (long) period.counts().sum(EtcdMetric.FAILED_PROPOSALS).orElse(0);
     if (proposals > 0) {
       boolean many =
           period
@@ -314,10 +315,10 @@ public final class MetricRules {
                 .check(
                     member,
                     (long) bytes,
-                    whole(dump, "etcd_mvcc_db_total_size_in_use_in_bytes"),
+                    whole(dump, EtcdMetric.IN_USE_BYTES),
                     dump.quotaBytes().orElse(null)));
-    double open = dump.sum("process_open_fds").orElse(0);
-    double limit = dump.sum("process_max_fds").orElse(Double.NaN);
+    double open = dump.sum(EtcdMetric.OPEN_FILES).orElse(0);
+    double limit = dump.sum(EtcdMetric.MAX_FILES).orElse(Double.NaN);
     if (open > MAX_FILES_SHARE * limit) {
       found.add(
           Problem.of(
@@ -329,8 +330,7 @@ public final class MetricRules {
                   "%s has %s of %s open.".formatted(member, (long) open, (long) limit))));
     }
     double unapplied =
-        dump.sum("etcd_server_proposals_committed_total").orElse(0)
-            - dump.sum("etcd_server_proposals_applied_total").orElse(Double.NaN);
+        dump.sum(EtcdMetric.COMMITTED).orElse(0) - dump.sum(EtcdMetric.APPLIED).orElse(Double.NaN);
     if (unapplied > MemberState.MAX_UNAPPLIED) {
       found.add(
           Problem.of(
@@ -341,12 +341,12 @@ public final class MetricRules {
                   unapplied,
                   member + " has " + Units.number((long) unapplied) + " entries to apply.")));
     }
-    dump.label("etcd_server_version", "server_version")
+    dump.label(EtcdMetric.SERVER_VERSION, "server_version")
         .flatMap(version -> KnownBugs.of(Source.METRICS, member, version))
         .ifPresent(found::add);
   }
 
-  private static @Nullable Long whole(MetricsDump dump, String name) {
+  private static @Nullable Long whole(MetricsDump dump, EtcdMetric name) {
     return MemberState.ifSet((long) dump.sum(name).orElse(0));
   }
 }

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.core.verdict.cause.LatencyMetric;
 import org.etcdbench.core.verdict.cause.WatcherDelays;
@@ -31,9 +32,6 @@ public record MetricsDump(String source, Map<Series, Double> values)
   /** Names the period of a single dump, to complete a sentence about its member. */
   static final String SINCE_START = "since its start";
 
-  private static final String STARTED = "process_start_time_seconds";
-  private static final String HAS_LEADER = "etcd_server_has_leader";
-
   /** A metric with its labels. */
   public record Series(String name, Map<String, String> labels) {}
 
@@ -42,6 +40,10 @@ public record MetricsDump(String source, Map<Series, Double> values)
   }
 
   /** The sum of a metric's series; empty if it has none. */
+  OptionalDouble sum(EtcdMetric metric) {
+    return sum(metric.id());
+  }
+
   OptionalDouble sum(String name) {
     return sum(name, labels -> true);
   }
@@ -53,54 +55,52 @@ public record MetricsDump(String source, Map<Series, Double> values)
         .reduce(Double::sum);
   }
 
-  Optional<String> label(String name, String label) {
-    return named(name)
+  Optional<String> label(EtcdMetric metric, String label) {
+    return named(metric.id())
         .flatMap(one -> Stream.ofNullable(one.getKey().labels().get(label)))
         .findFirst();
   }
 
   public Optional<Long> quotaBytes() {
-    return Optional.ofNullable(
-        QuotaUse.quota((long) sum("etcd_server_quota_backend_bytes").orElse(0)));
+    return Optional.ofNullable(QuotaUse.quota((long) sum(EtcdMetric.QUOTA_BYTES).orElse(0)));
   }
 
   public OptionalDouble dbBytes() {
-    return sum("etcd_mvcc_db_total_size_in_bytes");
+    return sum(EtcdMetric.DB_BYTES);
   }
 
   public Optional<Long> commitIndex() {
-    return Optional.ofNullable(
-        MemberState.ifSet((long) sum("etcd_server_proposals_committed_total").orElse(0)));
+    return Optional.ofNullable(MemberState.ifSet((long) sum(EtcdMetric.COMMITTED).orElse(0)));
   }
 
   public boolean hasLeader() {
-    return sum(HAS_LEADER).orElse(0) > 0;
+    return sum(EtcdMetric.HAS_LEADER).orElse(0) > 0;
   }
 
   boolean isLeader() {
-    return sum("etcd_server_is_leader").orElse(0) > 0;
+    return sum(EtcdMetric.IS_LEADER).orElse(0) > 0;
   }
 
   boolean isLearner() {
-    return sum("etcd_server_is_learner").orElse(0) > 0;
+    return sum(EtcdMetric.IS_LEARNER).orElse(0) > 0;
   }
 
   /** Whether the member states that it has no leader. */
   public boolean lacksLeader() {
-    return sum(HAS_LEADER).orElse(1) == 0;
+    return sum(EtcdMetric.HAS_LEADER).orElse(1) == 0;
   }
 
   /** Whether the member is connected to each peer, by ID. A removed peer stays as unconnected. */
   public Map<String, Boolean> activePeers() {
     Map<String, Boolean> peers = new TreeMap<>();
-    named("etcd_network_active_peers")
+    named(EtcdMetric.ACTIVE_PEERS.id())
         .forEach(
             one -> peers.put(one.getKey().labels().getOrDefault("Remote", ""), one.getValue() > 0));
     return peers;
   }
 
   public Optional<String> memberId() {
-    return label("etcd_server_id", "server_id");
+    return label(EtcdMetric.SERVER_ID, "server_id");
   }
 
   /** Whether it has etcd's default ID and no peer, and so is a cluster of its own. */
@@ -112,7 +112,7 @@ public record MetricsDump(String source, Map<Series, Double> values)
   public String identity() {
     return memberId()
         .filter(id -> !DefaultIds.include(id))
-        .or(() -> sum(STARTED).stream().mapToObj(Double::toString).findFirst())
+        .or(() -> sum(EtcdMetric.START_TIME).stream().mapToObj(Double::toString).findFirst())
         .orElse(source);
   }
 
@@ -129,15 +129,15 @@ public record MetricsDump(String source, Map<Series, Double> values)
 
   /** Orders the dumps of one member: by its start, and then by counters that only grow. */
   private static Comparator<MetricsDump> byAge() {
-    return Comparator.comparingDouble((MetricsDump dump) -> dump.sum(STARTED).orElse(0))
-        .thenComparingDouble(dump -> dump.sum("process_cpu_seconds_total").orElse(0))
-        .thenComparingDouble(
-            dump -> dump.sum(LatencyMetric.WAL_SYNC.metric() + "_bucket").orElse(0));
+    return Comparator.comparingDouble(
+            (MetricsDump dump) -> dump.sum(EtcdMetric.START_TIME).orElse(0))
+        .thenComparingDouble(dump -> dump.sum(EtcdMetric.CPU_SECONDS).orElse(0))
+        .thenComparingDouble(dump -> dump.sum(EtcdMetric.WAL_SYNC + "_bucket").orElse(0));
   }
 
   /** The increase since an earlier dump; empty if the member restarted in between. */
   Optional<MetricsDump> since(MetricsDump earlier) {
-    if (!sum(STARTED).equals(earlier.sum(STARTED))) {
+    if (!sum(EtcdMetric.START_TIME).equals(earlier.sum(EtcdMetric.START_TIME))) {
       return Optional.empty();
     }
     Map<Series, Double> increases = new HashMap<>();
@@ -160,10 +160,10 @@ public record MetricsDump(String source, Map<Series, Double> values)
   /** The mean of a histogram; empty without observations. */
   OptionalDouble meanMs(LatencyMetric metric) {
     double count = observations(metric.metric());
-    return sum(metric.metric() + "_sum").stream()
-        .filter(any -> count > 0)
-        .map(sec -> Units.MS_PER_S * sec / count)
-        .findFirst();
+    OptionalDouble seconds = sum(metric.metric() + "_sum");
+    return count > 0 && seconds.isPresent()
+        ? OptionalDouble.of(Units.MS_PER_S * seconds.getAsDouble() / count)
+        : OptionalDouble.empty();
   }
 
   /** The p99 of the slowest series of a histogram; empty if none has enough observations. */
@@ -192,17 +192,17 @@ public record MetricsDump(String source, Map<Series, Double> values)
   }
 
   @Override
-  public double increase(String counter) {
+  public double increase(EtcdMetric counter) {
     return sum(counter).orElse(0);
   }
 
   @Override
-  public double observations(String histogram) {
+  public double observations(EtcdMetric histogram) {
     return sum(histogram + "_count").orElse(0);
   }
 
   @Override
-  public OptionalDouble above(String histogram, double boundSeconds) {
+  public OptionalDouble above(EtcdMetric histogram, double boundSeconds) {
     OptionalDouble all = sum(histogram + "_count");
     OptionalDouble below =
         sum(
@@ -235,8 +235,8 @@ public record MetricsDump(String source, Map<Series, Double> values)
   /** The time since the start, up to the last garbage collection, which Go runs every 2 minutes. */
   Optional<Duration> uptime() {
     double sec =
-        sum("go_memstats_last_gc_time_seconds").orElse(Double.NaN)
-            - sum(STARTED).orElse(Double.NaN);
+        sum(EtcdMetric.LAST_GC_TIME).orElse(Double.NaN)
+            - sum(EtcdMetric.START_TIME).orElse(Double.NaN);
     return sec > 0 && sec < Integer.MAX_VALUE
         ? Optional.of(Duration.ofSeconds(Math.round(sec)))
         : Optional.empty();

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.util.Units;
-import org.etcdbench.core.verdict.cause.LatencyMetric;
 import org.etcdbench.diagnose.fault.Fault;
 import org.etcdbench.diagnose.fault.Severity;
 
@@ -16,8 +16,6 @@ import org.etcdbench.diagnose.fault.Severity;
  * @param period completes a sentence, as in {@code since its start}
  */
 public record Stalls(Source source, String member, Duration length, String period) {
-  /** A leader counts one for each follower to which it sent a heartbeat late. */
-  public static final String LATE_HEARTBEATS = "etcd_server_heartbeat_send_failures_total";
 
   /** The bucket bound that is nearest to the 1 s from which etcd logs a sync. */
   public static final double LONG_SYNC_SEC = 1.024;
@@ -56,10 +54,10 @@ public record Stalls(Source source, String member, Duration length, String perio
   }
 
   private Stream<Problem> in(MetricsDump counts, long followers) {
-    double syncs = counts.above(LatencyMetric.WAL_SYNC.metric(), LONG_SYNC_SEC).orElse(0);
+    double syncs = counts.above(EtcdMetric.WAL_SYNC, LONG_SYNC_SEC).orElse(0);
     return Stream.concat(
         longSyncs((long) syncs).stream(),
-        lateHeartbeats((long) counts.increase(LATE_HEARTBEATS), followers).stream());
+        lateHeartbeats((long) counts.increase(EtcdMetric.LATE_HEARTBEATS), followers).stream());
   }
 
   /** A sync this long can cost an election, so one in a day is a warning. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.core.verdict.cause.WatcherDelays;
 import org.etcdbench.core.verdict.cause.WatcherDelays.Threshold;
@@ -20,7 +21,7 @@ record WatcherRules(String member, Conclusions found) {
     long watchers =
         (long)
             ordered.stream()
-                .mapToDouble(dump -> dump.sum(WatcherDelays.SLOW_WATCHERS).orElse(0))
+                .mapToDouble(dump -> dump.sum(EtcdMetric.SLOW_WATCHERS).orElse(0))
                 .max()
                 .orElse(0);
     if (watchers < 1) {
@@ -29,7 +30,7 @@ record WatcherRules(String member, Conclusions found) {
     MetricsDump last = ordered.get(ordered.size() - 1);
     Optional<MetricsDump> recent =
         last.since(ordered.get(0))
-            .filter(counts -> counts.observations(WatcherDelays.COMMITS) >= MIN_COMMITS);
+            .filter(counts -> counts.observations(EtcdMetric.BACKEND_COMMIT) >= MIN_COMMITS);
     MetricsDump counts = recent.orElse(last);
     String state = member + " had " + Units.count(watchers, "slow watcher");
     String period = recent.isPresent() ? "between the dumps" : "since its start";
@@ -45,7 +46,9 @@ record WatcherRules(String member, Conclusions found) {
     if (problem.isPresent()) {
       found.add(problem.get());
     } else if (Stream.of(
-                WatcherDelays.EVENTS, WatcherDelays.SLOW_APPLIES, WatcherDelays.COMMITS + "_bucket")
+                EtcdMetric.EVENTS.id(),
+                EtcdMetric.SLOW_APPLIES.id(),
+                EtcdMetric.BACKEND_COMMIT + "_bucket")
             .allMatch(name -> last.sum(name).isPresent())
         && (recent.isPresent() || WatcherDelays.of(last, Threshold.LONG).blocked() == 0)) {
       found.fact(state + ", with no sign that writes waited for a watcher " + period + ".");

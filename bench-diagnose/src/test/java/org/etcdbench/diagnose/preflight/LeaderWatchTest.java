@@ -11,6 +11,7 @@ import org.etcdbench.cluster.ControlPlane;
 import org.etcdbench.cluster.FakeCluster;
 import org.etcdbench.cluster.Leadership;
 import org.etcdbench.cluster.metrics.LifetimeReader.Lifetime;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.MetricReading.Counter;
 import org.etcdbench.core.result.member.Check;
@@ -56,7 +57,7 @@ class LeaderWatchTest {
     Lifetime lifetime =
         new Lifetime(
             Duration.ofMinutes(minutes),
-            Map.of(LifetimeChecks.LEADER_CHANGES, new Counter(changes)));
+            Map.of(EtcdMetric.LEADER_CHANGES.id(), new Counter(changes)));
 
     Check check = check(Map.of("m1", lifetime));
 

@@ -2,15 +2,11 @@ package org.etcdbench.diagnose.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.etcdbench.cluster.metrics.KeptMetrics;
 import org.etcdbench.cluster.metrics.LifetimeReader.Lifetime;
-import org.etcdbench.cluster.metrics.MemberFiles;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.MetricReading.Bucket;
 import org.etcdbench.core.result.MetricReading.Gauge;
@@ -24,22 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LifetimeChecksTest {
   private static final Lifetime SILENT = new Lifetime(null, Map.of());
 
-  @Test
-  void readsOnlyWhatIsKeptOfMembersPages() throws IllegalAccessException {
-    List<String> metrics = new ArrayList<>();
-    List<Field> fields = new ArrayList<>(List.of(LifetimeChecks.class.getDeclaredFields()));
-    fields.addAll(List.of(MemberFiles.class.getDeclaredFields()));
-    for (Field field : fields) {
-      if (Modifier.isStatic(field.getModifiers()) && field.getType() == String.class) {
-        field.setAccessible(true);
-        metrics.add((String) field.get(null));
-      }
-    }
-
-    assertThat(metrics).hasSizeGreaterThan(4).allMatch(KeptMetrics::keeps);
-  }
-
   private static Lifetime observed(String metric, long count, Bucket... buckets) {
+    assertThat(metric).matches(KeptMetrics::keeps);
     Map<String, MetricReading> metrics = Map.of(metric, new Histogram(count, 1, List.of(buckets)));
     return new Lifetime(Duration.ofHours(3), metrics);
   }

@@ -31,24 +31,17 @@ public enum MemberCost {
   /** With fewer writes, heartbeats and other background work dominate the bytes. */
   private static final int MIN_WRITES = 100;
 
-  private static final String CPU_COUNTED = "process_cpu_seconds_total";
-  private static final String GO_MEMORY = "go_memstats_sys_bytes";
-  private static final String RESIDENT_MEMORY = "process_resident_memory_bytes";
-  private static final String WAL_WRITTEN = "etcd_disk_wal_write_bytes_total";
-  private static final String PEER_SENT = "etcd_network_peer_sent_bytes_total";
-  private static final String COMMITTED = "etcd_server_proposals_committed_total";
-
   /** Every metric that a cost is derived from. A trend reads no others. */
   static final Set<String> METRICS =
       Set.of(
           MemberMetrics.CPU_RAN,
           MemberMetrics.DISK_WRITTEN,
-          CPU_COUNTED,
-          GO_MEMORY,
-          RESIDENT_MEMORY,
-          WAL_WRITTEN,
-          PEER_SENT,
-          COMMITTED);
+          EtcdMetric.CPU_SECONDS.id(),
+          EtcdMetric.GO_OBTAINED_BYTES.id(),
+          EtcdMetric.RESIDENT_BYTES.id(),
+          EtcdMetric.WAL_BYTES.id(),
+          EtcdMetric.PEER_SENT_BYTES.id(),
+          EtcdMetric.COMMITTED.id());
 
   private final String label;
 
@@ -80,15 +73,15 @@ public enum MemberCost {
           case CPU -> cpuSeconds(members) * Units.NS_PER_S / requests(run);
           case HEAP, RESIDENT -> peak(members).map(MetricReading.Gauge::max).orElse(Double.NaN);
           case DISK_BYTES -> perWrite(members, MemberMetrics.DISK_WRITTEN);
-          case WAL_BYTES -> perWrite(members, WAL_WRITTEN);
-          case PEER_BYTES -> perWrite(members, PEER_SENT);
+          case WAL_BYTES -> perWrite(members, EtcdMetric.WAL_BYTES.id());
+          case PEER_BYTES -> perWrite(members, EtcdMetric.PEER_SENT_BYTES.id());
         };
     return value > 0 && Double.isFinite(value) ? value : Double.NaN;
   }
 
   /** The readings of the member with the highest peak; empty for a cost that is not memory. */
   public Optional<MetricReading.Gauge> peak(List<MemberMetrics> members) {
-    String key = this == HEAP ? GO_MEMORY : RESIDENT_MEMORY;
+    String key = this == HEAP ? EtcdMetric.GO_OBTAINED_BYTES.id() : EtcdMetric.RESIDENT_BYTES.id();
     return members.stream()
         .filter(member -> memory())
         .flatMap(member -> member.gauge(key).stream())
@@ -97,7 +90,7 @@ public enum MemberCost {
 
   private static double cpuSeconds(List<MemberMetrics> members) {
     double exact = total(members, MemberMetrics.CPU_RAN);
-    double counted = total(members, CPU_COUNTED);
+    double counted = total(members, EtcdMetric.CPU_SECONDS.id());
     return exact > 0 ? exact : counted >= MIN_CPU_SECONDS ? counted : Double.NaN;
   }
 
@@ -109,7 +102,7 @@ public enum MemberCost {
   }
 
   private static double perWrite(List<MemberMetrics> members, String name) {
-    double writes = total(members, COMMITTED) / members.size();
+    double writes = total(members, EtcdMetric.COMMITTED.id()) / members.size();
     return writes >= MIN_WRITES ? total(members, name) / writes : Double.NaN;
   }
 

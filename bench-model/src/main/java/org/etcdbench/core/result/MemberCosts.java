@@ -22,8 +22,6 @@ public final class MemberCosts {
   /** Covers a build that is half as fast, with a warm-up that is longer than the measurement. */
   private static final double MAX_EXTRAPOLATION = 2;
 
-  private static final String REVISION_METRIC = "etcd_debugging_mvcc_current_revision";
-
   private static final String FIRST_REVISION = "revision.first";
   private static final String LAST_REVISION = "revision.last";
 
@@ -58,7 +56,7 @@ public final class MemberCosts {
   public static boolean needs(String key) {
     int labels = key.indexOf('{');
     String name = labels < 0 ? key : key.substring(0, labels);
-    return MemberCost.METRICS.contains(name) || name.equals(REVISION_METRIC);
+    return MemberCost.METRICS.contains(name) || name.equals(EtcdMetric.REVISION.id());
   }
 
   /** The costs in one run. */
@@ -70,7 +68,7 @@ public final class MemberCosts {
       cost.peak(members).ifPresent(peak -> known.put(growth(cost), peak.max() - peak.first()));
     }
     members.stream()
-        .flatMap(member -> member.gauge(REVISION_METRIC).stream())
+        .flatMap(member -> member.gauge(EtcdMetric.REVISION.id()).stream())
         .findFirst()
         .ifPresent(
             revision -> {

@@ -6,6 +6,7 @@ import static org.etcdbench.core.util.Units.PERCENT;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -59,10 +60,6 @@ public record MemberMetrics(
 
   /** Counter of the bytes that a local member caused to be written to storage. */
   public static final String DISK_WRITTEN = "process_disk_written_bytes_total";
-
-  private static final String CPU_SECONDS = "process_cpu_seconds_total";
-  private static final String RESIDENT_BYTES = "process_resident_memory_bytes";
-  private static final String IS_LEADER = "etcd_server_is_leader";
 
   public MemberMetrics {
     if (scrapes < 0 || failedScrapes < 0) {
@@ -123,6 +120,14 @@ public record MemberMetrics(
         .map(MetricReading.Histogram.class::cast);
   }
 
+  /** The readings of a metric, one for each combination of labels. */
+  public <T extends MetricReading> List<T> series(EtcdMetric metric, Class<T> type) {
+    return metrics.entrySet().stream()
+        .filter(entry -> metric.hasKey(entry.getKey()) && type.isInstance(entry.getValue()))
+        .map(entry -> type.cast(entry.getValue()))
+        .toList();
+  }
+
   /** Returns a counter's rate; empty if it is missing, was scraped once, or was reset. */
   public OptionalDouble perSec(String key) {
     double seconds = elapsed().toNanos() / NS_PER_S;
@@ -134,7 +139,7 @@ public record MemberMetrics(
 
   /** Returns the member's CPU utilization in percent of one CPU. */
   public OptionalDouble cpuPct() {
-    OptionalDouble perSec = perSec(CPU_SECONDS);
+    OptionalDouble perSec = perSec(EtcdMetric.CPU_SECONDS.id());
     return perSec.isEmpty()
         ? OptionalDouble.empty()
         : OptionalDouble.of(PERCENT * perSec.getAsDouble());
@@ -154,13 +159,13 @@ public record MemberMetrics(
 
   /** Returns the peak observed resident memory. */
   public OptionalDouble mostResidentBytes() {
-    return gauge(RESIDENT_BYTES)
+    return gauge(EtcdMetric.RESIDENT_BYTES.id())
         .map(gauge -> OptionalDouble.of(gauge.max()))
         .orElse(OptionalDouble.empty());
   }
 
   /** Returns whether the member was the leader at every scrape; false without scrapes. */
   public boolean leader() {
-    return gauge(IS_LEADER).filter(gauge -> gauge.min() > 0).isPresent();
+    return gauge(EtcdMetric.IS_LEADER.id()).filter(gauge -> gauge.min() > 0).isPresent();
   }
 }

@@ -35,11 +35,6 @@ public record QuorumRun(
     boolean roundTripsKnown,
     MemberMetrics leader,
     List<MemberMetrics> followers) {
-  private static final String WAL_FSYNC = "etcd_disk_wal_fsync_duration_seconds";
-  private static final String BACKEND_COMMIT = "etcd_disk_backend_commit_duration_seconds";
-  private static final String APPLY = "etcd_server_apply_duration_seconds";
-  private static final String PROPOSALS = "etcd_server_proposals_committed_total";
-  private static final String IS_LEARNER = "etcd_server_is_learner";
   private static final int MIN_SYNCS = 5;
 
   /** The metrics and the load have slightly different windows, so their rates differ. */
@@ -113,27 +108,34 @@ public record QuorumRun(
   }
 
   private static boolean isLearner(MemberMetrics member) {
-    return member.gauge(IS_LEARNER).filter(is -> is.max() > 0).isPresent();
+    return member.gauge(EtcdMetric.IS_LEARNER.id()).filter(is -> is.max() > 0).isPresent();
   }
 
   private static boolean hasTimings(MemberMetrics member) {
     return !member.restarted()
-        && member.histogram(WAL_FSYNC).filter(syncs -> syncs.count() >= MIN_SYNCS).isPresent();
+        && member
+            .histogram(EtcdMetric.WAL_SYNC.id())
+            .filter(syncs -> syncs.count() >= MIN_SYNCS)
+            .isPresent();
   }
 
   private static MemberTiming timing(RunResult run, MemberMetrics member, double roundTripMs) {
     return new MemberTiming(
-        nameOf(run, member.member()), syncMs(member), roundTripMs, meanMs(member, BACKEND_COMMIT));
+        nameOf(run, member.member()),
+        syncMs(member),
+        roundTripMs,
+        meanMs(member, EtcdMetric.BACKEND_COMMIT));
   }
 
   /** A member's mean WAL sync time; 0 without syncs. */
   static double syncMs(MemberMetrics member) {
-    return meanMs(member, WAL_FSYNC);
+    return meanMs(member, EtcdMetric.WAL_SYNC);
   }
 
   /** The rate of other clients' writes, at least. */
   static double othersPerSec(RunResult run, MemberMetrics leader) {
-    return Math.max(0, leader.perSec(PROPOSALS).orElse(0) - OWN_RATE_MARGIN * run.okPerSec());
+    return Math.max(
+        0, leader.perSec(EtcdMetric.COMMITTED.id()).orElse(0) - OWN_RATE_MARGIN * run.okPerSec());
   }
 
   /** The name that a member goes by: that of its host, if it was started on one. */
@@ -146,12 +148,8 @@ public record QuorumRun(
   }
 
   /** Returns the mean over all series of a histogram; 0 without observations. */
-  private static double meanMs(MemberMetrics member, String metric) {
-    List<MetricReading.Histogram> series =
-        member.metrics().keySet().stream()
-            .filter(key -> key.equals(metric) || key.startsWith(metric + "{"))
-            .flatMap(key -> member.histogram(key).stream())
-            .toList();
+  private static double meanMs(MemberMetrics member, EtcdMetric metric) {
+    List<MetricReading.Histogram> series = member.series(metric, MetricReading.Histogram.class);
     long count = series.stream().mapToLong(MetricReading.Histogram::count).sum();
     return count == 0
         ? 0
@@ -159,7 +157,7 @@ public record QuorumRun(
   }
 
   private static Quorum.Traffic traffic(Scenario test, RunResult run, MemberMetrics leader) {
-    double allPerSec = leader.perSec(PROPOSALS).orElse(run.okPerSec());
+    double allPerSec = leader.perSec(EtcdMetric.COMMITTED.id()).orElse(run.okPerSec());
     double othersPerSec = othersPerSec(run, leader);
     if (test.clients().equals(OptionalInt.of(1))) {
       return new Quorum.Traffic(othersPerSec, 0);
@@ -193,7 +191,7 @@ public record QuorumRun(
 
   /** The leader's mean time to apply an entry; 0 before etcd 3.5. */
   public double applyMs() {
-    return meanMs(leader, APPLY);
+    return meanMs(leader, EtcdMetric.APPLY);
   }
 
   /** The round trip between the generator and the leader; 0 if it was not measured. */
@@ -203,7 +201,7 @@ public record QuorumRun(
 
   /** A member's CPU time for each write that the cluster committed; empty if unknown. */
   public OptionalDouble cpuMsPerWrite(MemberMetrics member) {
-    double perSec = member.perSec(PROPOSALS).orElse(0);
+    double perSec = member.perSec(EtcdMetric.COMMITTED.id()).orElse(0);
     return member.cpuPct().stream()
         .filter(pct -> perSec > 0)
         .map(pct -> pct / 100 * MS_PER_S / perSec)

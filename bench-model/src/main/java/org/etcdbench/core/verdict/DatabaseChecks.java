@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.etcdbench.core.result.ClusterSnapshot;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MemberStatus;
@@ -23,10 +24,6 @@ public final class DatabaseChecks {
   /** Fixed in 3.5.22 and 3.6.0. */
   private static final Pattern OMITS_BATCHES =
       Pattern.compile("3\\.4\\.\\d+|3\\.5\\.(1?\\d|2[01])");
-
-  private static final String COMPACTED_KEYS = "etcd_debugging_mvcc_db_compaction_keys_total";
-  private static final String PAUSES =
-      "etcd_debugging_mvcc_db_compaction_pause_duration_milliseconds";
 
   private DatabaseChecks() {}
 
@@ -55,8 +52,14 @@ public final class DatabaseChecks {
     return members.stream()
         .anyMatch(
             member ->
-                member.counter(COMPACTED_KEYS).filter(keys -> keys.increase() > 0).isPresent()
-                    || member.histogram(PAUSES).filter(pauses -> pauses.count() > 0).isPresent());
+                member
+                        .counter(EtcdMetric.COMPACTED_KEYS.id())
+                        .filter(keys -> keys.increase() > 0)
+                        .isPresent()
+                    || member
+                        .histogram(EtcdMetric.COMPACTION_PAUSE.id())
+                        .filter(pauses -> pauses.count() > 0)
+                        .isPresent());
   }
 
   /**

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.MemberMetrics;
@@ -24,7 +25,6 @@ import org.etcdbench.core.util.Units;
  * @param ownPerSec the writes of the load
  */
 public record OtherWrites(double perSec, double ownPerSec) {
-  private static final String PROPOSALS = "etcd_server_proposals_committed_total";
 
   /** The load's own writes are known to about this share, so fewer others cannot be counted. */
   private static final double RESOLUTION_SHARE = 0.02;
@@ -97,7 +97,7 @@ public record OtherWrites(double perSec, double ownPerSec) {
   }
 
   private static Optional<OtherWrites> of(MemberMetrics member, double ownWrites) {
-    OptionalDouble allPerSec = member.perSec(PROPOSALS);
+    OptionalDouble allPerSec = member.perSec(EtcdMetric.COMMITTED.id());
     if (allPerSec.isEmpty()) {
       return Optional.empty();
     }

@@ -13,7 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.apache.commons.math3.stat.StatUtils;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.Indicator;
+import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.MetricReading.Counter;
 import org.etcdbench.core.result.MetricReading.Histogram;
 import org.etcdbench.core.result.RunResult;
@@ -65,10 +67,9 @@ record Explainer(
     }
   }
 
-  private static final Signal SYNC = meanMs("WAL sync", "etcd_disk_wal_fsync_duration_seconds");
-  private static final Signal COMMIT =
-      meanMs("backend commit", "etcd_disk_backend_commit_duration_seconds");
-  private static final Signal APPLY = meanMs("apply time", "etcd_server_apply_duration_seconds");
+  private static final Signal SYNC = meanMs("WAL sync", EtcdMetric.WAL_SYNC);
+  private static final Signal COMMIT = meanMs("backend commit", EtcdMetric.BACKEND_COMMIT);
+  private static final Signal APPLY = meanMs("apply time", EtcdMetric.APPLY);
 
   private static final Signal MEAN_LATENCY =
       Signal.ofRuns(
@@ -291,7 +292,7 @@ record Explainer(
   }
 
   /** The mean of a histogram over all members and labels. */
-  private static Signal meanMs(String name, String metric) {
+  private static Signal meanMs(String name, EtcdMetric metric) {
     return Signal.ofRuns(
         name,
         "ms",
@@ -303,20 +304,17 @@ record Explainer(
   }
 
   private static double gcCycles(RunResult run) {
-    List<Counter> cycles = readings(run, "go_gc_duration_seconds_count", Counter.class);
+    List<Counter> cycles = readings(run, EtcdMetric.GC_CYCLES, Counter.class);
     return 10_000
         * cycles.stream().mapToDouble(Counter::increase).sum()
         / Measured.of(run).requests();
   }
 
-  private static <T> List<T> readings(RunResult run, String metric, Class<T> type) {
+  private static <T extends MetricReading> List<T> readings(
+      RunResult run, EtcdMetric metric, Class<T> type) {
     return run.observations().stream()
         .flatMap(observed -> observed.members().stream())
-        .flatMap(member -> member.metrics().entrySet().stream())
-        .filter(entry -> entry.getKey().equals(metric) || entry.getKey().startsWith(metric + "{"))
-        .map(Map.Entry::getValue)
-        .filter(type::isInstance)
-        .map(type::cast)
+        .flatMap(member -> member.series(metric, type).stream())
         .toList();
   }
 }

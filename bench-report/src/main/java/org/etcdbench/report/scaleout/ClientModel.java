@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.QuorumRun;
@@ -26,7 +27,7 @@ import org.etcdbench.report.quorum.MemberMeans;
  * meanwhile. Each client is as near to its member as the load generator was to the leader.
  */
 final class ClientModel {
-  private static final String RANGES = "grpc_server_started_total{grpc_method=Range}";
+  private static final String RANGES = EtcdMetric.GRPC_STARTED + "{grpc_method=Range}";
 
   /** At this rate, reads hardly wait for each other, and at the other they always do. */
   private static final double MIN_READS_PER_SEC = 0.5;

@@ -15,6 +15,7 @@ import java.util.function.IntToDoubleFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.member.MemberTiming;
@@ -27,8 +28,6 @@ import org.etcdbench.core.result.member.Quorum;
  * ({@code raftNode.start} in etcd). {@link ClientSimulation} continues to the other members.
  */
 final class CommitSimulation {
-  private static final String WAL_FSYNC = "etcd_disk_wal_fsync_duration_seconds";
-  private static final String BACKEND_COMMIT = "etcd_disk_backend_commit_duration_seconds";
 
   /** Longer pauses and higher rates hardly change the waits, but would take long to simulate. */
   private static final double MAX_PAUSE_MS = 100;
@@ -70,8 +69,8 @@ final class CommitSimulation {
       List<MemberMetrics> measured =
           Stream.concat(Stream.of(run.leader()), run.followers().stream()).toList();
       return new Disks(
-          DiskDistribution.like(measured, WAL_FSYNC),
-          DiskDistribution.like(measured, BACKEND_COMMIT));
+          DiskDistribution.like(measured, EtcdMetric.WAL_SYNC.id()),
+          DiskDistribution.like(measured, EtcdMetric.BACKEND_COMMIT.id()));
     }
   }
 

@@ -13,6 +13,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.HostUse;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.MemberMetrics;
@@ -282,7 +283,7 @@ record RunModel(
             .map(host -> (double) host.cpus())
             .stream();
     Stream<Double> ofMetrics =
-        Stream.of(MemberMetrics.CPU_LIMIT, "go_sched_gomaxprocs_threads")
+        Stream.of(MemberMetrics.CPU_LIMIT, EtcdMetric.GO_MAX_PROCS.id())
             .flatMap(key -> run.leader().gauge(key).stream())
             .map(MetricReading.Gauge::max);
     Stream<Double> ofMachine =

@@ -1,5 +1,6 @@
 package org.etcdbench.report.summary;
 
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Scenario;
@@ -76,7 +77,7 @@ enum CpuTimeMethod {
     double proposals =
         row.measuredRuns().stream()
             .flatMap(run -> CpuBoundRate.members(run).stream().limit(1))
-            .flatMap(member -> member.counter("etcd_server_proposals_committed_total").stream())
+            .flatMap(member -> member.counter(EtcdMetric.COMMITTED.id()).stream())
             .mapToDouble(MetricReading.Counter::increase)
             .sum();
     return 2 * proposals >= row.requests();

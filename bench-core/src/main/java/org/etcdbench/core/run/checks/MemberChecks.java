@@ -3,6 +3,7 @@ package org.etcdbench.core.run.checks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.MemberMetrics;
@@ -10,7 +11,6 @@ import org.etcdbench.core.result.MetricReading;
 
 /** Checks member metrics for restarts and leader changes. */
 public final class MemberChecks {
-  private static final String LEADER_CHANGES = "etcd_server_leader_changes_seen_total";
 
   private MemberChecks() {}
 
@@ -46,12 +46,15 @@ public final class MemberChecks {
                               member.member(),
                               changes(member),
                               changes(member) == 1 ? "change" : "changes",
-                              LEADER_CHANGES))));
+                              EtcdMetric.LEADER_CHANGES.id()))));
     }
     return findings;
   }
 
   private static double changes(MemberMetrics member) {
-    return member.counter(LEADER_CHANGES).map(MetricReading.Counter::increase).orElse(0.0);
+    return member
+        .counter(EtcdMetric.LEADER_CHANGES.id())
+        .map(MetricReading.Counter::increase)
+        .orElse(0.0);
   }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.ServerCount;
@@ -13,8 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares the generator's request count with the members' counters. */
 public final class ServerCounts {
-  private static final String HANDLED = "grpc_server_handled_total{";
-
   private ServerCounts() {}
 
   /**
@@ -44,18 +43,19 @@ public final class ServerCounts {
             .mapToDouble(metric -> ((MetricReading.Counter) metric.getValue()).increase())
             .sum();
     return new ServerCount(
-        HANDLED + "grpc_method=" + String.join("|", new TreeSet<>(methods)) + "}",
+        EtcdMetric.GRPC_HANDLED.key(
+            Map.of("grpc_method", String.join("|", new TreeSet<>(methods)))),
         sent,
         Math.round(server));
   }
 
   /** Whether the member has any request counter; unused methods have none. */
   private static boolean counts(MemberMetrics member) {
-    return member.metrics().keySet().stream().anyMatch(key -> key.startsWith(HANDLED));
+    return member.metrics().keySet().stream().anyMatch(EtcdMetric.GRPC_HANDLED::hasKey);
   }
 
   private static boolean isOf(String method, Map.Entry<String, MetricReading> metric) {
-    return metric.getKey().startsWith(HANDLED)
+    return EtcdMetric.GRPC_HANDLED.hasKey(metric.getKey())
         && metric.getKey().endsWith(",grpc_method=" + method + "}")
         && metric.getValue() instanceof MetricReading.Counter;
   }

@@ -12,6 +12,7 @@ import org.etcdbench.cluster.metrics.Scraper;
 import org.etcdbench.core.observe.probe.LatencyLimit;
 import org.etcdbench.core.observe.probe.LatencyProbe;
 import org.etcdbench.core.plan.Plan;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.MemberMetrics;
@@ -24,7 +25,6 @@ import org.etcdbench.core.run.guard.RunGuards;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.core.util.Words;
-import org.etcdbench.core.verdict.cause.LatencyMetric;
 
 /**
  * Finds out whether other clients' reads exceed their limit without any load. A guard would stop
@@ -143,7 +143,7 @@ public final class PreLoadProbe {
 
   private static Optional<MemberTiming> timing(MemberMetrics member) {
     return member
-        .histogram(LatencyMetric.WAL_SYNC.metric())
+        .histogram(EtcdMetric.WAL_SYNC.id())
         .filter(syncs -> syncs.count() >= MIN_SYNCS)
         .map(syncs -> Units.MS_PER_S * syncs.mean().orElseThrow())
         .map(syncMs -> new MemberTiming(member.member(), syncMs, 0, 0));

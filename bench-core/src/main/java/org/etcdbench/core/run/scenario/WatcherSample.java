@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.etcdbench.cluster.metrics.Scraper;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.time.Time;
@@ -35,7 +36,7 @@ final class WatcherSample {
             .filter(
                 member ->
                     member
-                        .counter(WatcherDelays.EVENTS)
+                        .counter(EtcdMetric.EVENTS.id())
                         .filter(events -> events.increase() >= WatcherDelays.MIN_EVENTS_PER_PASS)
                         .isPresent())
             .map(MemberMetrics::member)
@@ -49,6 +50,6 @@ final class WatcherSample {
   }
 
   private static boolean hasSlowWatcher(MemberMetrics member) {
-    return member.gauge(WatcherDelays.SLOW_WATCHERS).filter(slow -> slow.min() > 0).isPresent();
+    return member.gauge(EtcdMetric.SLOW_WATCHERS.id()).filter(slow -> slow.min() > 0).isPresent();
   }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Cause.Kind;
 import org.etcdbench.core.result.ClusterSnapshot;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.GeneratorResult;
@@ -57,8 +58,8 @@ class CausesTest {
 
   private static ObservationsBuilder laggingWatcher(int member) {
     return ObservationsBuilder.members(3)
-        .gauge(member, WatcherDelays.SLOW_WATCHERS, 1)
-        .counter(member, WatcherDelays.EVENTS, 30_000)
+        .gauge(member, EtcdMetric.SLOW_WATCHERS.id(), 1)
+        .counter(member, EtcdMetric.EVENTS.id(), 30_000)
         .commits(member, 30, 2)
         .applies(member, 30, 310);
   }
@@ -83,8 +84,8 @@ class CausesTest {
   void namesAWatcherThatLaggedInAQuarterOfTheScrapesWhateverThePeak(double share, boolean named) {
     ObservationsBuilder observed =
         laggingWatcher(1)
-            .varyingGauge(1, WatcherDelays.SLOW_WATCHERS, 100, 6)
-            .varyingGauge(1, MetricNames.HAS_SLOW_WATCHERS, 1, share);
+            .varyingGauge(1, EtcdMetric.SLOW_WATCHERS.id(), 100, 6)
+            .varyingGauge(1, EtcdMetric.HAS_SLOW_WATCHERS.id(), 1, share);
 
     assertThat(cause(PUT, observed).kind() == Kind.LAGGING_WATCHER).isEqualTo(named);
   }
@@ -93,7 +94,7 @@ class CausesTest {
   @CsvSource({"25, true", "6, false"})
   void namesAWatcherWithoutAStoredShareOnlyIfTheMeanProvesAQuarter(double mean, boolean named) {
     ObservationsBuilder observed =
-        laggingWatcher(1).varyingGauge(1, WatcherDelays.SLOW_WATCHERS, 100, mean);
+        laggingWatcher(1).varyingGauge(1, EtcdMetric.SLOW_WATCHERS.id(), 100, mean);
 
     assertThat(cause(PUT, observed).kind() == Kind.LAGGING_WATCHER).isEqualTo(named);
   }
@@ -105,8 +106,8 @@ class CausesTest {
                 cause(PUT, laggingWatcher(2)),
                 cause(PUT, laggingWatcher(1).applies(1, 2000, 0.1)),
                 cause(PUT, laggingWatcher(1).commits(1, 30, 310)),
-                cause(PUT, laggingWatcher(1).counter(1, WatcherDelays.EVENTS, 0)),
-                cause(PUT, laggingWatcher(1).gauge(1, WatcherDelays.SLOW_WATCHERS, 0)),
+                cause(PUT, laggingWatcher(1).counter(1, EtcdMetric.EVENTS.id(), 0)),
+                cause(PUT, laggingWatcher(1).gauge(1, EtcdMetric.SLOW_WATCHERS.id(), 0)),
                 cause(ResultSamples.range(3, Consistency.SERIALIZABLE), laggingWatcher(1))))
         .extracting(Cause::kind)
         .doesNotContain(Kind.LAGGING_WATCHER);

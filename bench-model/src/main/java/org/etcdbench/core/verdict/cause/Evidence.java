@@ -30,6 +30,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.Cause;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.Indicator;
@@ -278,7 +279,7 @@ final class Evidence {
 
   private Optional<String> slowSync() {
     return above(FSYNC_P99_MS, LatencyMetric.WAL_SYNC.limitMs())
-        .filter(ms -> enough(MetricNames.WAL_FSYNC, MemberMetrics::leader))
+        .filter(ms -> enough(EtcdMetric.WAL_SYNC.id(), MemberMetrics::leader))
         .map(ms -> "fsync p99 " + Units.fineMs(ms) + mean());
   }
 
@@ -446,7 +447,7 @@ final class Evidence {
   /** Only a hint: a CPU shortage also slows commits, and writes do not wait for them. */
   Optional<String> slowCommits() {
     return above(COMMIT_P99_MS, LatencyMetric.COMMIT.limitMs())
-        .filter(ms -> !leaderThrottled() && enough(MetricNames.BACKEND_COMMIT, member -> true))
+        .filter(ms -> !leaderThrottled() && enough(EtcdMetric.BACKEND_COMMIT.id(), member -> true))
         .map(ms -> "slow backend commits: p99 " + Units.fineMs(ms));
   }
 

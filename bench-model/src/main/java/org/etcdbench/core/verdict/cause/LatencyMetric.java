@@ -3,6 +3,7 @@ package org.etcdbench.core.verdict.cause;
 import com.google.common.primitives.ImmutableDoubleArray;
 import java.util.List;
 import java.util.stream.DoubleStream;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.util.Units;
 
 /**
@@ -10,15 +11,14 @@ import org.etcdbench.core.util.Units;
  * the alerts in its {@code contrib/mixin}.
  */
 public enum LatencyMetric {
-  WAL_SYNC("etcd_disk_wal_fsync_duration_seconds", "WAL syncs", doubling(1, 14), 10),
-  COMMIT("etcd_disk_backend_commit_duration_seconds", "backend commits", doubling(1, 14), 25),
-  ROUND_TRIP(
-      "etcd_network_peer_round_trip_time_seconds", "peer round trips", doubling(0.1, 16), 150),
+  WAL_SYNC(EtcdMetric.WAL_SYNC, "WAL syncs", doubling(1, 14), 10),
+  COMMIT(EtcdMetric.BACKEND_COMMIT, "backend commits", doubling(1, 14), 25),
+  ROUND_TRIP(EtcdMetric.PEER_ROUND_TRIP, "peer round trips", doubling(0.1, 16), 150),
   /**
    * Exists only with {@code --metrics=extensive}, and has the Prometheus client's default buckets.
    */
   REQUEST(
-      "grpc_server_handling_seconds",
+      EtcdMetric.GRPC_HANDLING,
       "requests",
       ImmutableDoubleArray.of(5, 10, 25, 50, 100, 250, 500, 1000, 2500, 5000, 10_000),
       150);
@@ -30,12 +30,12 @@ public enum LatencyMetric {
   /** With fewer observations, the p99 is just the slowest one. */
   public static final int MIN_SAMPLES = 100;
 
-  private final String metric;
+  private final EtcdMetric metric;
   private final String noun;
   private final ImmutableDoubleArray boundsMs;
   private final int limitMs;
 
-  LatencyMetric(String metric, String noun, ImmutableDoubleArray boundsMs, int limitMs) {
+  LatencyMetric(EtcdMetric metric, String noun, ImmutableDoubleArray boundsMs, int limitMs) {
     this.metric = metric;
     this.noun = noun;
     this.boundsMs = boundsMs;
@@ -68,7 +68,7 @@ public enum LatencyMetric {
     }
   }
 
-  public String metric() {
+  public EtcdMetric metric() {
     return metric;
   }
 

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.MetricReading;
@@ -23,7 +24,10 @@ final class Learners {
 
   /** Whether the member's metrics identify it as a learner. */
   static boolean is(MemberMetrics member) {
-    return member.gauge(MetricNames.IS_LEARNER).filter(learner -> learner.max() > 0).isPresent();
+    return member
+        .gauge(EtcdMetric.IS_LEARNER.id())
+        .filter(learner -> learner.max() > 0)
+        .isPresent();
   }
 
   /** Returns the leader's round trips to voters; empty if the voters cannot be identified. */
@@ -41,7 +45,7 @@ final class Learners {
     }
     return Optional.of(
         leader.metrics().entrySet().stream()
-            .filter(metric -> MetricNames.isOf(metric.getKey(), MetricNames.PEER_ROUND_TRIP))
+            .filter(metric -> EtcdMetric.PEER_ROUND_TRIP.hasKey(metric.getKey()))
             .filter(metric -> learners.stream().noneMatch(id -> isTo(metric.getKey(), id)))
             .map(Map.Entry::getValue)
             .filter(MetricReading.Histogram.class::isInstance)
@@ -58,6 +62,6 @@ final class Learners {
   }
 
   private static boolean isTo(String key, String id) {
-    return key.equals(MetricNames.PEER_ROUND_TRIP + "{To=" + id + "}");
+    return key.equals(EtcdMetric.PEER_ROUND_TRIP + "{To=" + id + "}");
   }
 }

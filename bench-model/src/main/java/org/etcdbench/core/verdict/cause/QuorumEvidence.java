@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.ScenarioResult;
@@ -57,7 +58,10 @@ final class QuorumEvidence {
   private static boolean mayBeBusyLeader(QuorumRun run) {
     MemberTiming leader = run.quorum().leader();
     double syncingSec =
-        run.leader().histogram(MetricNames.WAL_FSYNC).map(MetricReading.Histogram::sum).orElse(0.0);
+        run.leader()
+            .histogram(EtcdMetric.WAL_SYNC.id())
+            .map(MetricReading.Histogram::sum)
+            .orElse(0.0);
     return SlowMembers.in(List.of(run.quorum())).disks().equals(Set.of(leader.name()))
         && leader.syncMs() < run.latencyMs() / 2
         && syncingSec * MS_PER_S < SYNCING_SHARE * run.leader().elapsed().toMillis();

@@ -15,6 +15,7 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.GeneratorResult;
 import org.etcdbench.core.result.HostUse;
 import org.etcdbench.core.result.Indicator;
@@ -104,12 +105,12 @@ final class RunIndicators {
                   .map(RunIndicators::fsyncMeanMs)
                   .toList()));
     }
-    most(Indicator.COMMIT_P99_MS, members.stream().map(m -> p99Ms(m, MetricNames.BACKEND_COMMIT)));
-    most(Indicator.APPLY_BUSY_PCT, members.stream().map(m -> busyPct(m, MetricNames.APPLY)));
+    most(Indicator.COMMIT_P99_MS, members.stream().map(m -> p99Ms(m, EtcdMetric.BACKEND_COMMIT)));
+    most(Indicator.APPLY_BUSY_PCT, members.stream().map(m -> busyPct(m, EtcdMetric.APPLY)));
     others(run, observed, members);
     most(
         Indicator.PROPOSALS_UNAPPLIED,
-        members.stream().map(member -> gaugeMax(member, MetricNames.PROPOSALS_UNAPPLIED)));
+        members.stream().map(member -> gaugeMax(member, EtcdMetric.UNAPPLIED.id())));
     slowApplies(members);
   }
 
@@ -183,17 +184,18 @@ final class RunIndicators {
     // GOMAXPROCS can exceed the CPU quota
     put(
         Indicator.LEADER_CPU_LIMIT_PCT,
-        Stream.of(MetricNames.GO_MAX_PROCS, MemberMetrics.CPU_LIMIT)
+        Stream.of(EtcdMetric.GO_MAX_PROCS.id(), MemberMetrics.CPU_LIMIT)
             .flatMap(limit -> leader.gauge(limit).stream())
             .mapToDouble(cpus -> PERCENT * cpus.max())
             .min());
     put(Indicator.LEADER_THROTTLED_PCT, gaugeMax(leader, MemberMetrics.CPU_THROTTLED));
     put(Indicator.FSYNC_MEAN_MS, fsyncMeanMs(leader));
-    put(Indicator.FSYNC_P99_MS, p99Ms(leader, MetricNames.WAL_FSYNC));
-    put(Indicator.FSYNC_BUSY_PCT, busyPct(leader, MetricNames.WAL_FSYNC));
-    put(Indicator.APPLY_MEAN_MS, meanMs(leader, MetricNames.APPLY));
+    put(Indicator.FSYNC_P99_MS, p99Ms(leader, EtcdMetric.WAL_SYNC));
+    put(Indicator.FSYNC_BUSY_PCT, busyPct(leader, EtcdMetric.WAL_SYNC));
+    put(Indicator.APPLY_MEAN_MS, meanMs(leader, EtcdMetric.APPLY));
     proposalsPerFsync(leader);
-    List<MetricReading.Counter> sent = MetricNames.counters(leader, MetricNames.PEER_SENT_BYTES);
+    List<MetricReading.Counter> sent =
+        leader.series(EtcdMetric.PEER_SENT_BYTES, MetricReading.Counter.class);
     if (!sent.isEmpty()) {
       double bytes = sent.stream().mapToDouble(MetricReading.Counter::increase).sum();
       found.put(Indicator.PEER_BYTES_PER_SEC, bytes / seconds(leader));
@@ -202,12 +204,12 @@ final class RunIndicators {
 
   private void proposalsPerFsync(MemberMetrics leader) {
     leader
-        .histogram(MetricNames.WAL_FSYNC)
+        .histogram(EtcdMetric.WAL_SYNC.id())
         .filter(syncs -> syncs.count() > 0)
         .ifPresent(
             syncs ->
                 leader
-                    .counter(MetricNames.PROPOSALS_COMMITTED)
+                    .counter(EtcdMetric.COMMITTED.id())
                     .ifPresent(
                         proposals ->
                             found.put(
@@ -218,7 +220,9 @@ final class RunIndicators {
   private void slowApplies(List<MemberMetrics> members) {
     List<MetricReading.Counter> slow =
         members.stream()
-            .flatMap(member -> MetricNames.counters(member, MetricNames.SLOW_APPLY).stream())
+            .flatMap(
+                member ->
+                    member.series(EtcdMetric.SLOW_APPLIES, MetricReading.Counter.class).stream())
             .toList();
     if (!slow.isEmpty()) {
       found.put(
@@ -246,11 +250,11 @@ final class RunIndicators {
   }
 
   private static OptionalDouble fsyncMeanMs(MemberMetrics member) {
-    return meanMs(member, MetricNames.WAL_FSYNC);
+    return meanMs(member, EtcdMetric.WAL_SYNC);
   }
 
-  private static OptionalDouble meanMs(MemberMetrics member, String name) {
-    List<MetricReading.Histogram> series = MetricNames.histograms(member, name);
+  private static OptionalDouble meanMs(MemberMetrics member, EtcdMetric metric) {
+    List<MetricReading.Histogram> series = member.series(metric, MetricReading.Histogram.class);
     long count = series.stream().mapToLong(MetricReading.Histogram::count).sum();
     double sum = series.stream().mapToDouble(MetricReading.Histogram::sum).sum();
     return count < MIN_SAMPLES ? OptionalDouble.empty() : OptionalDouble.of(MS_PER_S * sum / count);
@@ -261,17 +265,17 @@ final class RunIndicators {
     return mean.isEmpty() ? mean : OptionalDouble.of(MS_PER_S * mean.getAsDouble());
   }
 
-  private static OptionalDouble p99Ms(MemberMetrics member, String name) {
+  private static OptionalDouble p99Ms(MemberMetrics member, EtcdMetric metric) {
     return member
-        .histogram(name)
+        .histogram(metric.id())
         .flatMap(histogram -> histogram.quantile(P99))
         .map(quantile -> OptionalDouble.of(MS_PER_S * quantile.value()))
         .orElse(OptionalDouble.empty());
   }
 
   /** Returns the share of time spent in all series of a metric, whose work is serial. */
-  private static OptionalDouble busyPct(MemberMetrics member, String name) {
-    List<MetricReading.Histogram> series = MetricNames.histograms(member, name);
+  private static OptionalDouble busyPct(MemberMetrics member, EtcdMetric metric) {
+    List<MetricReading.Histogram> series = member.series(metric, MetricReading.Histogram.class);
     double sum = series.stream().mapToDouble(MetricReading.Histogram::sum).sum();
     return series.isEmpty()
         ? OptionalDouble.empty()

@@ -1,6 +1,7 @@
 package org.etcdbench.core.verdict.cause;
 
 import java.util.OptionalDouble;
+import org.etcdbench.core.result.EtcdMetric;
 
 /**
  * Tells from a member's counters whether a slow watcher delayed its writes. The gauge of slow
@@ -16,22 +17,12 @@ import java.util.OptionalDouble;
  * @param events the watch events that were sent
  */
 public record WatcherDelays(double blocked, double slowCommits, double commits, double events) {
-  public static final String SLOW_WATCHERS = "etcd_debugging_mvcc_slow_watcher_total";
-  public static final String EVENTS = "etcd_debugging_mvcc_events_total";
-
-  /** Exists from etcd 3.5 on. */
-  public static final String APPLIES = "etcd_server_apply_duration_seconds";
-
-  /** Stands in for {@link #APPLIES} at {@link Threshold#LONG}, although it also counts reads. */
-  public static final String SLOW_APPLIES = "etcd_server_slow_apply_total";
 
   public static final double MIN_BLOCKED_PER_COMMIT = 0.1;
   public static final double MIN_BLOCKED_PER_SLOW_COMMIT = 2;
 
   /** Half of what a pass delivers, because a period may begin before the watch. */
   public static final double MIN_EVENTS_PER_PASS = 500;
-
-  public static final String COMMITS = LatencyMetric.COMMIT.metric();
 
   private static final int MIN_BLOCKED = 3;
 
@@ -68,27 +59,28 @@ public record WatcherDelays(double blocked, double slowCommits, double commits, 
     }
   }
 
-  /** One member's counts over a period, by the name of the metric. */
+  /** One member's counts over a period. */
   public interface Counts {
     /** A counter's increase; 0 if it is unknown. */
-    double increase(String counter);
+    double increase(EtcdMetric counter);
 
     /** A histogram's observations; 0 if they are unknown. */
-    double observations(String histogram);
+    double observations(EtcdMetric histogram);
 
     /** A histogram's observations that exceed one of its bounds; empty if they are unknown. */
-    OptionalDouble above(String histogram, double boundSeconds);
+    OptionalDouble above(EtcdMetric histogram, double boundSeconds);
   }
 
   /** Commits of unknown duration count as slow, so that a gap is no evidence of a watcher. */
   public static WatcherDelays of(Counts counts, Threshold threshold) {
-    double commits = counts.observations(COMMITS);
-    double slowApplies = threshold == Threshold.LONG ? counts.increase(SLOW_APPLIES) : 0;
+    double commits = counts.observations(EtcdMetric.BACKEND_COMMIT);
+    // stands in for the histogram of applies before etcd 3.5, although it also counts reads
+    double slowApplies = threshold == Threshold.LONG ? counts.increase(EtcdMetric.SLOW_APPLIES) : 0;
     return new WatcherDelays(
-        counts.above(APPLIES, threshold.applySeconds()).orElse(slowApplies),
-        counts.above(COMMITS, threshold.commitSeconds()).orElse(commits),
+        counts.above(EtcdMetric.APPLY, threshold.applySeconds()).orElse(slowApplies),
+        counts.above(EtcdMetric.BACKEND_COMMIT, threshold.commitSeconds()).orElse(commits),
         commits,
-        counts.increase(EVENTS));
+        counts.increase(EtcdMetric.EVENTS));
   }
 
   /** Whether writes waited as they do for a watcher, if only in a small part of the period. */

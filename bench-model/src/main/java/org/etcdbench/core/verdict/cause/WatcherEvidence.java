@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.RunResult;
@@ -68,8 +69,8 @@ record WatcherEvidence(ScenarioResult result) {
    */
   private static boolean oftenSlow(MemberMetrics member) {
     return member
-        .gauge(MetricNames.HAS_SLOW_WATCHERS)
-        .or(() -> member.gauge(WatcherDelays.SLOW_WATCHERS))
+        .gauge(EtcdMetric.HAS_SLOW_WATCHERS.id())
+        .or(() -> member.gauge(EtcdMetric.SLOW_WATCHERS.id()))
         .filter(slow -> slow.max() > 0)
         .filter(slow -> slow.min() > 0 || slow.mean() >= MIN_SHARE_OF_SCRAPES * slow.max())
         .isPresent();
@@ -77,18 +78,18 @@ record WatcherEvidence(ScenarioResult result) {
 
   private record Scraped(MemberMetrics member) implements WatcherDelays.Counts {
     @Override
-    public double increase(String counter) {
-      return member.counter(counter).map(MetricReading.Counter::increase).orElse(0.0);
+    public double increase(EtcdMetric counter) {
+      return member.counter(counter.id()).map(MetricReading.Counter::increase).orElse(0.0);
     }
 
     @Override
-    public double observations(String histogram) {
+    public double observations(EtcdMetric histogram) {
       return above(histogram, 0).orElse(0);
     }
 
     @Override
-    public OptionalDouble above(String histogram, double boundSeconds) {
-      return MetricNames.histograms(member, histogram).stream()
+    public OptionalDouble above(EtcdMetric histogram, double boundSeconds) {
+      return member.series(histogram, MetricReading.Histogram.class).stream()
           .mapToDouble(series -> series.count() - atMost(series, boundSeconds))
           .reduce(Double::sum);
     }
