@@ -8,14 +8,16 @@ import java.util.stream.IntStream;
 
 /** Parses GitHub Markdown tables, and terminal tables with {@code +---+} or box characters. */
 final class MarkdownTables {
-  private static final String DASHES = "\\s*:?[-=]+:?\\s*";
+  /** Possessive, because backtracking takes quadratic time in a long run of spaces. */
+  private static final String DASHES = "\\s*+:?[-=]++:?\\s*+";
+
   private static final Pattern RULE =
       Pattern.compile(
-          "\\s*[|+]?"
+          "\\s*+[|+]?"
               + DASHES
               + "(?:[|+]"
               + DASHES
-              + ")++[|+]?\\s*|\\s*[|+]"
+              + ")++[|+]?\\s*|\\s*+[|+]"
               + DASHES
               + "[|+]\\s*");
 

@@ -41,6 +41,15 @@ class TableLayoutsTest {
     assertThat(read(table, "members=3", "operation=put")).containsExactly(rows.split("; ", -1));
   }
 
+  /** With a quadratic pattern, this would take minutes. */
+  @Test
+  void readsATableThatIsFollowedByLongBlankLines() throws ImportException {
+    String table =
+        SampleTables.markdown("| qps | ~ | 9 |") + ("\n" + " ".repeat(9_000)).repeat(100);
+
+    assertThat(Fixtures.read("t.md", table, "members=3", "operation=put").rows()).hasSize(1);
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
