@@ -27,6 +27,9 @@ final class TrialLikelihood {
   private static final List<double[]> SCATTERS =
       IntStream.of(0, 6, 10, 15).mapToObj(TrialLikelihood::normalWeights).toList();
 
+  /** The reach of the widest of these, in grid steps. */
+  private static final int MARGIN = SCATTERS.get(SCATTERS.size() - 1).length / 2;
+
   /** The likelihood that a trial keeps up with a rate at which the model overloads. */
   private static final double LUCKY = 0.01;
 
@@ -63,7 +66,7 @@ final class TrialLikelihood {
 
     /** Returns the log likelihood of a capacity this many grid steps above the trial's rate. */
     double at(int steps) {
-      return clamped(logs, steps + MAX_STEPS);
+      return logs[clamped(steps) + MAX_STEPS];
     }
   }
 
@@ -92,12 +95,14 @@ final class TrialLikelihood {
   }
 
   private void addCurves(LimitModel model) {
-    double[] relative = new double[2 * MAX_STEPS + 1];
-    Arrays.setAll(relative, i -> relativeToPeak(model, (MAX_STEPS - i) * GRID_STEP) + atAnyRate);
+    double[] relative = new double[2 * (MAX_STEPS + MARGIN) + 1];
+    Arrays.setAll(
+        relative,
+        i -> relativeToPeak(model, clamped(MAX_STEPS + MARGIN - i) * GRID_STEP) + atAnyRate);
     double logPeak = logPeak(model.episodesPerSec());
     for (double[] weights : SCATTERS) {
       Curve curve = new Curve(model.logPrior());
-      Arrays.setAll(curve.logs, i -> logPeak + Math.log(scattered(relative, i, weights)));
+      Arrays.setAll(curve.logs, i -> logPeak + Math.log(scattered(relative, MARGIN + i, weights)));
       curves.add(curve);
     }
   }
@@ -136,14 +141,15 @@ final class TrialLikelihood {
   }
 
   private static double scattered(double[] likelihood, int index, double[] weights) {
+    int first = index - weights.length / 2;
     double sum = 0;
     for (int i = 0; i < weights.length; i++) {
-      sum += weights[i] * clamped(likelihood, index + i - weights.length / 2);
+      sum += weights[i] * likelihood[first + i];
     }
     return sum;
   }
 
-  private static double clamped(double[] values, int index) {
-    return values[Math.max(0, Math.min(values.length - 1, index))];
+  private static int clamped(int steps) {
+    return Math.max(-MAX_STEPS, Math.min(MAX_STEPS, steps));
   }
 }
