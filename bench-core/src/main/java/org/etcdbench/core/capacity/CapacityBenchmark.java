@@ -86,15 +86,7 @@ public final class CapacityBenchmark {
       for (int search = 1; search <= capacity.effort().repetitions(); search++) {
         for (Scenario test : plan.scenarios()) {
           listener.searchStarted(test, ++number, total);
-          CapacityResult result = search(test, search, startedAt);
-          found.add(result);
-          listener.searchEnded(result);
-          if (result.end() == End.INTERRUPTED) {
-            return new Benchmark.End(result(startedAt, Status.INTERRUPTED), null);
-          }
-          if (result.end() == End.FAILED || result.end() == End.OTHERS_WAITED) {
-            return new Benchmark.End(result(startedAt, Status.FAILED), result.why());
-          }
+          search(test, search, startedAt);
         }
       }
       return new Benchmark.End(result(startedAt, Status.COMPLETE), null);
@@ -103,7 +95,7 @@ public final class CapacityBenchmark {
     }
   }
 
-  private CapacityResult search(Scenario test, int search, Instant startedAt)
+  private void search(Scenario test, int search, Instant startedAt)
       throws ClusterException, InterruptedException {
     InitialData data = InitialData.of(List.of(test), List.of());
     if (!warm) {
@@ -118,8 +110,21 @@ public final class CapacityBenchmark {
             session,
             new ClusterRequest(test.members(), test.id() + ".s" + search, search, false, false),
             data);
-    CapacityResult result = held.closeOnFailure(() -> search(test, search, held, startedAt));
+    held.closeOnFailure(() -> record(search(test, search, held, startedAt)));
     held.close();
+  }
+
+  /** Keeps an answer before the cleanup, which can fail, and throws if no search may follow. */
+  private CapacityResult record(CapacityResult result)
+      throws ClusterException, InterruptedException {
+    found.add(result);
+    listener.searchEnded(result);
+    if (result.end() == End.INTERRUPTED) {
+      throw new InterruptedException();
+    }
+    if (result.end() == End.FAILED || result.end() == End.OTHERS_WAITED) {
+      throw new ClusterException(result.why());
+    }
     return result;
   }
 

@@ -11,8 +11,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.etcdbench.cluster.Cluster;
-import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.cluster.ClusterProvider;
 import org.etcdbench.cluster.FakeCluster;
 import org.etcdbench.cluster.NoClusters;
@@ -499,56 +497,5 @@ class BenchmarkTest {
     assertThat(end.failed())
         .contains("target m4 matches none of the reachable members: m1, m2, m3; the leader is m1");
     assertThat(listening.lines()).containsExactly("run 1/1: m3 r1", "went wrong: m3 r1");
-  }
-
-  /** Provides fake clusters, and fails on a chosen request. */
-  private static final class Scripted implements ClusterProvider {
-    private final int failsAt;
-    private final String fileSystem;
-    private final Consumer<FakeCluster> also;
-    private final List<String> asked = new ArrayList<>();
-    private final List<FakeCluster> opened = new ArrayList<>();
-
-    Scripted(int failsAt, String fileSystem) {
-      this(failsAt, fileSystem, cluster -> {});
-    }
-
-    Scripted(int failsAt, String fileSystem, Consumer<FakeCluster> also) {
-      this.failsAt = failsAt;
-      this.fileSystem = fileSystem;
-      this.also = also;
-    }
-
-    @Override
-    public String describe() {
-      return "fakes";
-    }
-
-    @Override
-    public String etcdOrigin() {
-      return "";
-    }
-
-    @Override
-    public String dataFileSystem() {
-      return fileSystem;
-    }
-
-    @Override
-    public void close() {
-      // nothing to release
-    }
-
-    @Override
-    public Cluster open(int members, String name) throws ClusterException {
-      asked.add(members + " " + name);
-      if (asked.size() == failsAt) {
-        throw new ClusterException("no cluster " + failsAt + " could be had");
-      }
-      FakeCluster cluster = new FakeCluster(members);
-      also.accept(cluster);
-      opened.add(cluster);
-      return cluster;
-    }
   }
 }
