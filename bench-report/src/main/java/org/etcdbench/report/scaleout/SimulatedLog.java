@@ -64,19 +64,12 @@ final class SimulatedLog {
     return latest.startMs() == takenMs ? latest.endMs() : takenMs;
   }
 
-  /** Tries the previous answer and the next sync first, because most questions come in order. */
+  /** Tries the previous answer first, because consecutive questions are often about one time. */
   private Sync latestStartedBy(double atMs) {
-    if (isNextStartedBy(atMs)) {
-      cursor++;
-    }
-    if (atMs < startsMs[cursor] || isNextStartedBy(atMs)) {
+    if (atMs < startsMs[cursor] || (cursor + 1 < syncs.size() && startsMs[cursor + 1] <= atMs)) {
       int found = Arrays.binarySearch(startsMs, 0, syncs.size(), atMs);
       cursor = found >= 0 ? found : Math.max(0, -found - 2);
     }
     return syncs.get(cursor);
-  }
-
-  private boolean isNextStartedBy(double atMs) {
-    return cursor + 1 < syncs.size() && startsMs[cursor + 1] <= atMs;
   }
 }
