@@ -61,8 +61,11 @@
     <failsafe.runOrder>alphabetical</failsafe.runOrder>
     <!-- as the launcher sets it: without a UTF-8 locale, Java cannot open non-ASCII file names -->
     <tests.locale>C.UTF-8</tests.locale>
-    <!-- test JVMs are too short-lived to benefit from the optimizing compiler -->
-    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.jvm>
+    <!--
+      Test JVMs are too short-lived to benefit from the optimizing compiler. Without it, the code cache
+      would have only 48 MB.
+    -->
+    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</tests.jvm>
     <tests.unitJvm>${tests.jvm}</tests.unitJvm>
     <!-- the user's settings for Java and etcdctl would change what a test starts or connects to -->
     <tests.hiddenVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS,ETCD_BENCH_JAVA_OPTS,ETCD_BENCH_PASSWORD,ETCDCTL_ENDPOINTS,ETCDCTL_CACERT,ETCDCTL_CERT,ETCDCTL_KEY,ETCDCTL_USER,ETCDCTL_PASSWORD,ETCDCTL_INSECURE_TRANSPORT,ETCDCTL_INSECURE_SKIP_TLS_VERIFY</tests.hiddenVariables>

@@ -2,6 +2,9 @@ package org.etcdbench.api;
 
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,12 +14,10 @@ import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.etcdbench.cluster.binary.EtcdBinaries;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.profile.Profiles;
@@ -128,16 +129,15 @@ class EverySettingIT {
 
   @ParameterizedTest
   @EnumSource
-  void aChangedValueChangesThePlanOrIsRefusedOrGetsOneWarning(Kind kind) throws Exception {
-    Map<Outcome, List<String>> keys = new EnumMap<>(Outcome.class);
-    Stream.of(Outcome.values()).forEach(outcome -> keys.put(outcome, new ArrayList<>()));
-    for (KeySample sample : KeySample.all()) {
-      if (!isExempt(kind, sample.key())) {
-        keys.getOrDefault(outcome(kind, sample), new ArrayList<>()).add(sample.key());
-      }
-    }
+  void aChangedValueChangesThePlanOrIsRefusedOrGetsOneWarning(Kind kind) {
+    // in parallel, because each plan waits for etcd to print its version
+    Map<Outcome, List<String>> keys =
+        KeySample.all().parallelStream()
+            .filter(sample -> !isExempt(kind, sample.key()))
+            .collect(
+                groupingBy(sample -> outcome(kind, sample), mapping(KeySample::key, toList())));
 
-    assertThat(keys.get(Outcome.DROPPED)).isEmpty();
+    assertThat(keys).doesNotContainKey(Outcome.DROPPED);
     assertThat(keys.get(Outcome.WARNED)).containsExactlyInAnyOrder(kind.ignoredKeys.split(" "));
     assertThat(keys.get(Outcome.APPLIED)).contains("timeout", "seed");
   }
@@ -152,7 +152,16 @@ class EverySettingIT {
             && List.of(Kind.COMPARISON, Kind.DISTURB, Kind.STORAGE).contains(kind));
   }
 
-  private static Outcome outcome(Kind kind, KeySample sample) throws Exception {
+  private static Outcome outcome(Kind kind, KeySample sample) {
+    try {
+      return compareValues(kind, sample);
+    } catch (IOException | ReflectiveOperationException e) {
+      throw new AssertionError(sample.key(), e);
+    }
+  }
+
+  private static Outcome compareValues(Kind kind, KeySample sample)
+      throws IOException, ReflectiveOperationException {
     Optional<RunPreview> one = preview(kind, sample, sample.one());
     Optional<RunPreview> other = preview(kind, sample, sample.other());
     if (one.isEmpty() || other.isEmpty()) {
@@ -175,7 +184,7 @@ class EverySettingIT {
   }
 
   /** Omits the profile's text and overrides, which a plan keeps whether or not it applies them. */
-  private static List<Object> effect(Plan plan, Kind kind) throws Exception {
+  private static List<Object> effect(Plan plan, Kind kind) throws ReflectiveOperationException {
     ProfileSource source = plan.source();
     List<Object> parts =
         new ArrayList<>(
@@ -218,7 +227,6 @@ class EverySettingIT {
     } catch (Planned planned) {
       return Optional.of(planned.preview);
     } catch (IllegalArgumentException | BenchException refused) {
-
       return Optional.empty();
     }
   }
@@ -239,7 +247,8 @@ class EverySettingIT {
                 members.endpoints().stream().map(Object::toString).toArray(String[]::new))
             : new Bench(Placement.LOCAL);
     if (kind != Kind.CUSTOM_CODE) {
-      return bench.profile(Files.writeString(folder.resolve("mine.yaml"), sample.profile(value)));
+      Path file = Files.createDirectories(folder.resolve(sample.key())).resolve("mine.yaml");
+      return bench.profile(Files.writeString(file, sample.profile(value)));
     }
     // a profile would add its built-in tests
     Map<String, String> settings = sample.settings(value);

@@ -11,12 +11,12 @@ import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 
 class PredictionTest {
-  private final Result reference =
+  private static final Result REFERENCE =
       EtcdBench.load(Path.of("..", "results", "reference", "20270105T195943Z-cluster-size"));
 
   @Test
   void predictsEachTestOfWritesToTheLeaderAtEachSize() {
-    List<Prediction> predictions = reference.predict(ScaleOut.to(5, 7).sync(Duration.ofMillis(28)));
+    List<Prediction> predictions = REFERENCE.predict(ScaleOut.to(5, 7).sync(Duration.ofMillis(28)));
 
     assertThat(predictions).extracting(Prediction::members).containsExactly(5, 7, 5, 7);
     assertThat(predictions.get(0).meanLatencyMs().orElseThrow().value()).isLessThan(4);
@@ -31,8 +31,9 @@ class PredictionTest {
   }
 
   @Test
+  @QuickSystemTest
   void judgesTargetsByTheWholeInterval() {
-    Prediction slow = reference.predict(ScaleOut.to(7).sync(Duration.ofMillis(28))).get(0);
+    Prediction slow = REFERENCE.predict(ScaleOut.to(7).sync(Duration.ofMillis(28))).get(0);
 
     assertThat(slow.toleratedFailures()).isEqualTo(3);
     assertThat(slow.p99LatencyMs().orElseThrow().value()).isBetween(29.0, 45.0);
@@ -42,19 +43,21 @@ class PredictionTest {
     assertThat(slow.meets("mean<40ms")).isFalse();
     assertThat(slow.clients().orElseThrow().slowMembers()).hasSize(4);
     assertThatThrownBy(() -> slow.meets("mean<65ms")).isInstanceOf(InconclusiveException.class);
-    assertThat(slow.measuredIn(reference)).isPresent();
+    assertThat(slow.measuredIn(REFERENCE)).isPresent();
   }
 
   @Test
+  @QuickSystemTest
   void derivesTheSizeFromTheMembersThatLeave() {
-    assertThat(reference.predict(ScaleOut.change().remove("m6", "m7")))
+    assertThat(REFERENCE.predict(ScaleOut.change().remove("m6", "m7")))
         .extracting(Prediction::members)
         .containsOnly(5);
   }
 
   @Test
+  @QuickSystemTest
   void describesWhatItPredictsFrom() {
-    Prediction light = reference.predict(ScaleOut.to(5)).get(0);
+    Prediction light = REFERENCE.predict(ScaleOut.to(5)).get(0);
     Prediction.Estimate mean = light.meanLatencyMs().orElseThrow();
 
     assertThat(light.from().name()).isEqualTo("put");
@@ -65,29 +68,32 @@ class PredictionTest {
   }
 
   @Test
+  @QuickSystemTest
   void aPredictionHasOnlyTheRemarksOfItsSize() {
-    List<Prediction> both = reference.predict(ScaleOut.to(4, 7).sync(Duration.ofMillis(28)));
+    List<Prediction> both = REFERENCE.predict(ScaleOut.to(4, 7).sync(Duration.ofMillis(28)));
 
     assertThat(both.get(0).remarks()).isEqualTo(remarksAlone(4));
     assertThat(both.get(1).remarks()).isEqualTo(remarksAlone(7)).isNotEqualTo(remarksAlone(4));
   }
 
   private List<String> remarksAlone(int members) {
-    return reference.predict(ScaleOut.to(members).sync(Duration.ofMillis(28))).get(0).remarks();
+    return REFERENCE.predict(ScaleOut.to(members).sync(Duration.ofMillis(28))).get(0).remarks();
   }
 
   @Test
+  @QuickSystemTest
   void aQuorumOfDistantMembersAddsItsRoundTrip() {
     ScaleOut distant = ScaleOut.to(7).roundTrip(Duration.ofMillis(20));
 
-    assertThat(reference.predict(distant).get(0).meanLatencyMs().orElseThrow().value())
+    assertThat(REFERENCE.predict(distant).get(0).meanLatencyMs().orElseThrow().value())
         .isBetween(20.0, 24.0);
   }
 
   @Test
+  @QuickSystemTest
   void replacingAMinorityWithSlowMembersKeepsWritesFast() {
     Prediction replaced =
-        reference.predict(ScaleOut.change().replace("m7").sync(Duration.ofMillis(28))).get(0);
+        REFERENCE.predict(ScaleOut.change().replace("m7").sync(Duration.ofMillis(28))).get(0);
 
     assertThat(replaced.members()).isEqualTo(7);
     assertThat(replaced.meanLatencyMs().orElseThrow().value()).isLessThan(10);
@@ -105,12 +111,12 @@ class PredictionTest {
   }
 
   private Prediction saturated(ScaleOut change) {
-    return reference.predict(change).get(1);
+    return REFERENCE.predict(change).get(1);
   }
 
   @Test
   void refusesAnUnknownMember() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> reference.predict(ScaleOut.change().leader("m8")));
+        .isThrownBy(() -> REFERENCE.predict(ScaleOut.change().leader("m8")));
   }
 }

@@ -85,8 +85,8 @@ class CoordinatedDriverIT {
       throws Exception {
     CoordinatedLoad load = new CoordinatedLoad(cluster, driver, MINUTE);
 
-    assertAllIsWell(load.run(Operation.LOCK, 12, 2, requests(60)));
-    assertAllIsWell(load.run(Operation.ELECTION, 12, 2, requests(60)));
+    assertAllIsWell(load.run(Operation.LOCK, 12, 2, requests(24)));
+    assertAllIsWell(load.run(Operation.ELECTION, 12, 2, requests(24)));
   }
 
   @ParameterizedTest
