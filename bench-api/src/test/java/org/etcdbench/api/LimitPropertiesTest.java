@@ -12,12 +12,14 @@ import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.runner.Workload;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Properties of targets and assertions, checked on slowed results of every workload. */
+@QuickSystemTest
 class LimitPropertiesTest {
   private static final List<Integer> SLOWDOWNS = List.of(3, 10, 100);
 

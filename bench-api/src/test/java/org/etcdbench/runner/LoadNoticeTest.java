@@ -26,6 +26,7 @@ import org.etcdbench.core.run.benchmark.LoadFootprint;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -187,6 +188,7 @@ class LoadNoticeTest {
           STANDARD |     | 17    | put.p50<50ms
           STANDARD |     | 77777 | put.p99<50ms
           """)
+  @QuickSystemTest
   void noTrialExceedsItsAnnouncedStepWhicheverTrialsFail(
       Effort effort, @Nullable Double atLeast, @Nullable Double most, String targets) {
     CapacityPlan capacity = search(effort, atLeast, most, targets);

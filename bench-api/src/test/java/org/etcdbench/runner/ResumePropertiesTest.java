@@ -21,10 +21,12 @@ import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.summary.Objective.Verdict;
 import org.etcdbench.runner.ResumeSamples.TestRun;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Measures two tests twice, and interrupts and resumes at random places until both are done. */
+@QuickSystemTest
 class ResumePropertiesTest {
   private static final int RUNS = 2;
   private static final int INTERRUPTIONS = 3;

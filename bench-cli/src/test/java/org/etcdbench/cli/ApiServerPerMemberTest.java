@@ -15,12 +15,14 @@ import org.etcdbench.report.compare.Comparability;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.format.ReportFormats;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Comparisons of cluster sizes with {@code api-servers: members}. */
+@QuickSystemTest
 class ApiServerPerMemberTest {
   private static SyntheticResults perMember(String... overrides) throws ProfileException {
     return new SyntheticResults(

@@ -144,6 +144,7 @@ class BenchmarkIT {
   }
 
   @Test
+  @QuickSystemTest
   void rangeWorksForAReadOnlyUserAndWritesNothing() throws Exception {
     raw.putAll(IntStream.range(0, 30).mapToObj(i -> "/app/" + i).toList(), "x".repeat(10_000));
     raw.addUser("reader", "secret", "/app/", Permission.Type.READ);
@@ -260,6 +261,7 @@ class BenchmarkIT {
   }
 
   @Test
+  @QuickSystemTest
   void aGuardStopsTheLoadAndTheSummarySoFarIsPrinted() {
     CliRun run = benchmark("--clients=1000 put --total=3000000 --stop-if=max>1ms");
 
@@ -284,6 +286,7 @@ class BenchmarkIT {
   }
 
   @Test
+  @QuickSystemTest
   void putCompactsAnExistingClusterOnlyIfThatIsAllowed() throws Exception {
     String words =
         "--clients=10 put --total=60 --rate=30 --compact-interval=100ms --compact-index-delta=5";

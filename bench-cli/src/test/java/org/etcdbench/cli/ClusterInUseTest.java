@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real results of clusters beside a kube-apiserver, whose clients sent 50 writes/s by default. */
+@QuickSystemTest
 class ClusterInUseTest {
   /** Five members, two of them slow. A compaction stopped run 4 of the writes to the leader. */
   private static final String STOPPED = "slow-under-writes";
@@ -181,7 +182,6 @@ class ClusterInUseTest {
   }
 
   @Test
-  @QuickSystemTest
   void aPredictionFromAStoppedResultCanMissATargetButMeetsNone() throws IOException {
     String stopped = result(STOPPED);
     CliRun predicted =

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Results of {@code bench-jmh/member-clients}: seven members, of which m4 to m7 took 28 ms to sync,
  * and later ones without two or all of those.
  */
+@QuickSystemTest
 class FewerMembersTest {
   @TempDir private Path results;
 

@@ -15,6 +15,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.PairSamples;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The gate passes only what it checked, and gives the same answer in every form. */
+@QuickSystemTest
 class GatePropertiesTest {
   private static final List<Integer> BY_SEVERITY =
       List.of(ExitCode.OK, ExitCode.INCONCLUSIVE, ExitCode.REGRESSION);

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Another cluster, however alike, makes neither the words, the JSON nor the exit code milder. */
+@QuickSystemTest
 class GoodNewsPropertyTest {
   private static final int CASES = Integer.getInteger("cases", 20);
 

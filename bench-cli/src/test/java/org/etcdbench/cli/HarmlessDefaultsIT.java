@@ -30,6 +30,7 @@ import org.etcdbench.cluster.local.LocalClusters;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the default load and checks on a cluster that holds another program's key. */
+@QuickSystemTest
 class HarmlessDefaultsIT {
   private static final String THEIRS = "/registry/pods/default/a";
   private static final String SHORT =

@@ -57,6 +57,7 @@ class LauncherIT {
 
   /** A shell creates the files, because this JVM may also lack a UTF-8 locale. */
   @Test
+  @QuickSystemTest
   void findsFilesWithLettersBeyondAsciiWithoutALocaleThatHasThem() throws Exception {
     String script =
         """

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.etcdbench.api.EtcdBench;
 import org.etcdbench.api.Result;
 import org.etcdbench.cluster.EtcdForTests;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.etcdbench.testing.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,7 @@ class PprofIT {
   @TempDir private Path folder;
 
   @Test
+  @QuickSystemTest
   void theLibrarySavesProfilesFromAnExtraRunThatIsNotInTheResult() throws Exception {
     EtcdForTests.any();
     Result result =

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +71,7 @@ class PreflightCommandTest {
   }
 
   @Test
+  @QuickSystemTest
   void failsWhereAMemberDoesNotAnswerAndMeasuresNoDiskInItsPlace() {
     CliRun run = preflight("--endpoints", UNREACHABLE, "-w", "json").endsWith(ExitCode.FAILED);
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.report.format.ReportFormats;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +77,7 @@ class ReleasedResultCommandsTest {
   }
 
   @Test
+  @QuickSystemTest
   void reportReplacesTheStoredFilesAndThenItsOwn() {
     String all = String.join(",", ReportFormats.names());
     for (int time = 0; time < 2; time++) {

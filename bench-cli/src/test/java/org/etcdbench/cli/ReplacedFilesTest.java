@@ -22,6 +22,7 @@ import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.report.export.OutputKind;
 import org.etcdbench.report.format.ReportFormat;
 import org.etcdbench.report.format.ReportFormats;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -120,6 +121,7 @@ class ReplacedFilesTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("outputs")
+  @QuickSystemTest
   void refusesTheUsersFileBeforeWritingAnyOther(String name, String command) throws IOException {
     refusesAndWritesNothing(command, Files.writeString(out.resolve(name), "members: 3\n"));
   }
@@ -147,6 +149,7 @@ class ReplacedFilesTest {
 
   @ParameterizedTest
   @MethodSource("commands")
+  @QuickSystemTest
   void replacesEmptyFilesItsOwnOutputAndThatOfTheRelease(String command) throws IOException {
     int code = run(command).code();
     assertThat(code).isIn(ExitCode.OK, ExitCode.INCONCLUSIVE);

@@ -32,6 +32,7 @@ import org.etcdbench.core.result.MethodRevisions;
 import org.etcdbench.core.result.PairSamples;
 import org.etcdbench.core.result.PairSide;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Which results can be a baseline, in the commands and in the library. */
+@QuickSystemTest
 class RightBaselineTest {
   private static final BenchResult LOCAL = local(USUAL_MS);
   private static final BenchResult ABC = existing(USUAL_MS, "a", "b", "c");

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code --resume}, {@code --precision} and {@code --max-time}, with the loopback driver. */
+@QuickSystemTest
 class RunResumeTest {
 
   /** One client and a fixed request count, so Little's law holds even on a busy machine. */
@@ -199,7 +200,6 @@ class RunResumeTest {
   }
 
   @Test
-  @QuickSystemTest
   void trendAndGateCountSharedRunsOnce() throws IOException {
     Path original = measure();
     resume(original, "--runs", "4").endsWith(ExitCode.OK);

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Predictions from a real cluster at 50 writes/s, whose leader synced in 5 ms and whose followers
  * in 21 ms.
  */
+@QuickSystemTest
 class SavedPredictionTest {
   @TempDir private Path result;
 
@@ -97,7 +98,6 @@ class SavedPredictionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"{", "tests", "\"id\"", "predictions", "measured_latency_mean_ms"})
-  @QuickSystemTest
   void aDamagedPredictionIsNamedAndTheMeasurementIsStillShown(String lost) throws IOException {
     replaceAFollower();
     Path file = result.resolve("predictions.json");

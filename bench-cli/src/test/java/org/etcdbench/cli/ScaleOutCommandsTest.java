@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.result.derived.StopLimits;
 import org.etcdbench.testing.contract.JsonContract;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Results of the journey {@code kubeadm-scale-out}: three members that synced in under 1 ms, and
  * then four more that took 28 ms.
  */
+@QuickSystemTest
 class ScaleOutCommandsTest {
   @TempDir private Path results;
 

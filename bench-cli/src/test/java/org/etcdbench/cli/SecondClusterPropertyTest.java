@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Good news about one cluster says nothing about another. */
+@QuickSystemTest
 class SecondClusterPropertyTest {
   private static final int CASES = Integer.getInteger("cases", 4);
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.report.util.ChangeFormat;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Compares imported tables with a real result, in which writes to the leader lose 16% (8% to 31%).
  */
+@QuickSystemTest
 class SizeChangesTest {
   private static final String QUICK =
       Repo.root().resolve("results/reference/20270105T195726Z-quick").toString();

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * by 9, 14, 14 and 22 ms; in that of five, those of cp-4 and cp-5 by 27 ms. The results named after
  * kubeadm have an API server, and show seven members before and after new disks.
  */
+@QuickSystemTest
 class SlowClusterOptionsTest {
   @TempDir private Path folder;
 
@@ -73,7 +74,6 @@ class SlowClusterOptionsTest {
   }
 
   @Test
-  @QuickSystemTest
   void aTargetThatTheClusterMeetsNeedsNoChange() throws IOException {
     CliRun run =
         CliRun.runBare("predict", result("seven-quiet"), "--json", "--slo", "p99<200ms")
@@ -84,7 +84,6 @@ class SlowClusterOptionsTest {
   }
 
   @Test
-  @QuickSystemTest
   void aFollowUpHasItsOwnPageAndLeavesTheSavedOne() throws IOException {
     String result = result("seven-quiet");
     CliRun.runBare("report", result, "-o", "html", "--out", result).endsWith(ExitCode.OK);
@@ -104,7 +103,6 @@ class SlowClusterOptionsTest {
 
   @ParameterizedTest
   @CsvSource({"seven-busy, 2.6, 2.74, 32.6", "five-stopped, 2.7, 2.3, 46.8"})
-  @QuickSystemTest
   void aDoubtfulMeasurementGivesAnIntervalThatHeldForThreeMembers(
       String name, double overAllMs, double toLeaderMs, double beforeMs) throws IOException {
     JsonNode three =
@@ -123,7 +121,6 @@ class SlowClusterOptionsTest {
   }
 
   @Test
-  @QuickSystemTest
   void theCheckOfBetterDisksLeadsWithWritesOverAllMembers() throws IOException {
     String before = result("kubeadm-slow-disks");
     CliRun.runBare("predict", before).endsWith(ExitCode.OK);
@@ -138,7 +135,6 @@ class SlowClusterOptionsTest {
   }
 
   @Test
-  @QuickSystemTest
   void theCheckOfAnOptionLeadsWithWritesOverAllMembers() throws IOException {
     String before = result("seven-busy");
     CliRun.runBare("predict", before).endsWith(ExitCode.OK);

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Results of the journey {@code kubeadm-scale-out}: three members with fast disks, and then two
  * more that took 28 ms to sync.
  */
+@QuickSystemTest
 class SlowMinorityTest {
   @TempDir private Path results;
 
@@ -85,7 +86,6 @@ class SlowMinorityTest {
   }
 
   @Test
-  @QuickSystemTest
   void aPredictionForFasterDisksDoesNotHold() throws IOException {
     predict("5", "5ms");
 

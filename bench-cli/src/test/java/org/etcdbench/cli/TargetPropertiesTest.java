@@ -18,10 +18,12 @@ import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Less evidence or worse figures never make a stored result meet a target. */
+@QuickSystemTest
 class TargetPropertiesTest {
   private static final List<Scenario> TESTS =
       List.of(

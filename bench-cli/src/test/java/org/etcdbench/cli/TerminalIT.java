@@ -16,6 +16,7 @@ import org.etcdbench.cli.console.TestTerminal;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -80,6 +81,7 @@ class TerminalIT {
   }
 
   @Test
+  @QuickSystemTest
   void aRunIsSavedWhileItsTerminalIsStopped() throws IOException {
     terminal = TestTerminal.stopped(80, 12);
 
@@ -94,6 +96,7 @@ class TerminalIT {
   }
 
   @Test
+  @QuickSystemTest
   void aFailureErasesTheDisplay() throws IOException {
     assertThat(run("-p", "etcd.args=--no-such-flag"))
         .as(terminal.received())
@@ -105,6 +108,7 @@ class TerminalIT {
   }
 
   @Test
+  @QuickSystemTest
   void quietShowsNoProgress() throws IOException {
     assertThat(run("--quiet", "--runs=1")).isIn(ExitCode.OK, ExitCode.INVALID);
 

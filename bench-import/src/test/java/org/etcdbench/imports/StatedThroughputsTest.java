@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.etcdbench.core.result.ImportedFigures;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,6 +95,7 @@ class StatedThroughputsTest {
     "txn-mixed.txt, ''",
     "healthy/put-rate.txt, '    '"
   })
+  @QuickSystemTest
   void anOutputCutAtAnyLinesKeepsItsThroughputsOrIsRefused(String name, String prefix) {
     List<String> lines = Fixtures.text(name).lines().toList();
     int imported = 0;

@@ -43,6 +43,7 @@ import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.write.TerminalWriter;
 import org.etcdbench.testing.RecordBuilder;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -134,6 +135,7 @@ class DisturbQuestionsTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @QuickSystemTest
   void electionTimeoutsBeginWithThoseThatKeptTheLeaderAndTheirFailovers(Random random)
       throws IOException {
     int stallMs = 1001 + random.nextInt(3999);

@@ -17,11 +17,13 @@ import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.CompletedRuns;
 import org.etcdbench.report.util.Results;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Moves a compaction through the measurement that follows a growth from 3 to 5 members. */
+@QuickSystemTest
 class CompactionTimingTest {
   private static final BenchResult BEFORE = new SimulatedMeasurement(3, 0).with(-60_000, true);
 

@@ -26,6 +26,7 @@ import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.verdict.Judge;
 import org.etcdbench.report.summary.Objective.Verdict;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -181,6 +182,7 @@ class KnownTargetsTest {
   /** Each step lowers the capacity, lengthens the stall or delays the rare slow calls. */
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4})
+  @QuickSystemTest
   void aSlowerServerNeverTurnsAMissIntoAPass(int seed) {
     SplittableRandom random = new SplittableRandom(seed);
     Scenario load =

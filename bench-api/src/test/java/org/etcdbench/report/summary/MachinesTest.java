@@ -17,6 +17,7 @@ import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.run.benchmark.PlannedRuns;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.util.BuiltInProfiles;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Follows the profile quick from a machine's topology to the kind of its headline. */
+@QuickSystemTest
 class MachinesTest {
 
   @TempDir private Path root;

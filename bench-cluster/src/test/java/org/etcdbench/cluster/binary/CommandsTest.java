@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.etcdbench.testing.Await;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,7 @@ class CommandsTest {
   }
 
   @Test
+  @QuickSystemTest
   void killsAProgramAndItsChildrenOnTimeout(@TempDir Path dir) throws Exception {
     Path pid = dir.resolve("pid");
     Path script =

@@ -21,6 +21,7 @@ import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading.Counter;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.testing.FreePorts;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -155,6 +156,7 @@ class ScraperTest {
   }
 
   @Test
+  @QuickSystemTest
   void countsAPageThatDoesNotComeInTimeAsAFailure() {
     assertThat(
             failure(

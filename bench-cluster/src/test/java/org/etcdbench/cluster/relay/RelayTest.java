@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.testing.FreePorts;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -112,6 +113,7 @@ class RelayTest {
   }
 
   @Test
+  @QuickSystemTest
   void appliesBackpressureIfTheMemberDoesNotRead() throws Exception {
     try (Socket caller = new Socket(LOOPBACK, port);
         Socket silent = member.accept()) {

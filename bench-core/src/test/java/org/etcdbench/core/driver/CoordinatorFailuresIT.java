@@ -39,6 +39,7 @@ import org.etcdbench.core.driver.coordination.Coordinator;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.testing.Await;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
@@ -50,6 +51,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Both drivers send the same renewals, and report the same failures. The member is a fake. */
 @ParameterizedClass(name = "{0}")
 @EnumSource(names = {"LEAN", "JETCD"})
+@QuickSystemTest
 class CoordinatorFailuresIT {
   private static final Duration SHORT = Duration.ofMillis(200);
 

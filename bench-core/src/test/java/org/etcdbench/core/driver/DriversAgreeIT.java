@@ -21,9 +21,11 @@ import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.workload.Request;
 import org.etcdbench.core.workload.RequestSamples;
 import org.etcdbench.core.workload.Workload;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the lean and jetcd drivers leave the same data for the same workload. */
+@QuickSystemTest
 class DriversAgreeIT {
   private static final int KEYS = 250;
   private static final int ROUNDS = 4;

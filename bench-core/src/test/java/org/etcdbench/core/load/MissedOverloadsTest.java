@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * prints its row of the table in {@code docs/reference/validation.md}, which uses {@code
  * -Doracle.seeds=200}.
  */
+@QuickSystemTest
 class MissedOverloadsTest {
   private static final int SEEDS = Integer.getInteger("oracle.seeds", 5);
 

@@ -29,6 +29,7 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioBuilder;
 import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the decision whether a load was served with the known capacity of seeded servers. */
+@QuickSystemTest
 class ShortfallTest {
   /** Validation uses more, with {@code -Doracle.seeds}. */
   private static final int SEEDS = Integer.getInteger("oracle.seeds", 3);

@@ -39,6 +39,7 @@ import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.scenario.WhatIf;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.testing.RecordBuilder;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -290,6 +291,7 @@ class HeadlineRunsTest {
   }
 
   @Test
+  @QuickSystemTest
   void extraRunsSurviveSavingAndLoading(@TempDir Path folder) throws IOException {
     try (ResultStore store = ResultStore.create(folder, Time.SYSTEM.now(), "sizes")) {
       Clusters clusters = new Clusters(UNAVAILABLE, new CopyOnWriteArrayList<>(), onOneCpu, false);

@@ -16,6 +16,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,6 +107,7 @@ class KeyListingTest {
 
   @ParameterizedTest
   @MethodSource("shapes")
+  @QuickSystemTest
   void readsEachKeyOnceWithLittleWorkPerKey(IntFunction<ByteString> shape) throws Exception {
     Member member = new Member(shape, key -> 100);
 

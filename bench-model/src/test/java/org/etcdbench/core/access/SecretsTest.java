@@ -3,6 +3,7 @@ package org.etcdbench.core.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -79,6 +80,7 @@ class SecretsTest {
   /** With a quadratic pattern, this would run for hours. */
   @ParameterizedTest
   @ValueSource(strings = {"a:", "a", " ", "-", "://", "user=a", "token=\\\"", "?a", "'", ", "})
+  @QuickSystemTest
   void finishesALongLineOfOnePattern(String piece) {
     String signs = "\n@ user pass ? eyj k10 etcd_ authorization private key-----";
 

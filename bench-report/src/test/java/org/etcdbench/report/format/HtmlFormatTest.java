@@ -212,6 +212,7 @@ public class HtmlFormatTest {
   }
 
   @Test
+  @QuickSystemTest
   void drawsAMapWhereTwoFurtherKeysVary() throws Exception {
     Document page = parse(html(large(), List.of()));
 

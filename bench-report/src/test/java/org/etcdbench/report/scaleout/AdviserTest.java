@@ -14,6 +14,7 @@ import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.scaleout.Advice.Option;
 import org.etcdbench.report.scaleout.PredictionCheck.Resemblance;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,6 +69,7 @@ class AdviserTest {
   }
 
   @Test
+  @QuickSystemTest
   void leadsFromAnEvenSizeOnlyToOddOnes() {
     assertThat(options(cluster(21, 1, 1, 1, 20, 20, 20)))
         .extracting(Option::members)
@@ -132,6 +134,7 @@ class AdviserTest {
   }
 
   @Test
+  @QuickSystemTest
   void checksOnlyTheOptionThatWasFollowed() throws IOException {
     SavedForecast answer = answer(SLOW_LEADER);
     SavedPredictions saved = SavedPredictions.parse(SavedPredictions.parse("[]").with(answer));

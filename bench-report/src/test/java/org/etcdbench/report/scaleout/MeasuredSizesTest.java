@@ -10,6 +10,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.report.write.TerminalWriter;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +51,7 @@ class MeasuredSizesTest {
 
   @ParameterizedTest
   @CsvSource({"m4 m5 m6 m7, true", "m2 m3 m4 m5, false"})
+  @QuickSystemTest
   void aRemovalWasMeasuredOnlyIfTheSameKindOfMembersRemain(String names, boolean measured) {
     MembershipPlan plan =
         new MembershipPlan(

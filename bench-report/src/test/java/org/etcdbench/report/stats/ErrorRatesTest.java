@@ -12,11 +12,13 @@ import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.RatioEstimate.Design;
 import org.etcdbench.report.summary.Change;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Simulates the error rates that docs/reference/validation.md states for comparisons. */
+@QuickSystemTest
 class ErrorRatesTest {
   private static final double RUN_CV = 0.05;
   private static final int TESTS = 7;

@@ -42,6 +42,7 @@ import org.etcdbench.core.scenario.Stm;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Request;
 import org.etcdbench.core.workload.Workload;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,6 +51,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares STM transactions on a real member with what etcd's Go client sends. */
+@QuickSystemTest
 class StmIT {
   private static LocalClusters clusters;
   private static Cluster cluster;

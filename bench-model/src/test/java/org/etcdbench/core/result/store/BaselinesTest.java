@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.etcdbench.testing.ChildOutput;
 import org.etcdbench.testing.JavaProcess;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ class BaselinesTest {
   }
 
   @Test
+  @QuickSystemTest
   void concurrentProcessesLoseNoUpdates() throws Exception {
     Process one = pinning("a");
     Process other = pinning("b");

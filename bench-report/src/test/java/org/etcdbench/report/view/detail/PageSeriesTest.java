@@ -24,6 +24,7 @@ import org.etcdbench.report.chart.Point;
 import org.etcdbench.report.chart.TimeChart;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.view.detail.TimeLines.Track;
+import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -87,6 +88,7 @@ class PageSeriesTest {
 
   @ParameterizedTest
   @CsvSource({"1, 21600", "4, 5400", "360, 60", "1440, 15"})
+  @QuickSystemTest
   void keepsASpikeOfOneSecondInBoundedLinesIfTheSeriesIsLong(int runs, int seconds)
       throws IOException {
     TimeLines lines = lines(new Generated(runs, seconds));
