@@ -25,7 +25,6 @@ record Layer(
     Axis<ExistingKeys> existingKeys) {
 
   static Layer read(Section section) {
-
     Map<Setting<?>, Axis<?>> axes = new HashMap<>();
     for (Setting<?> setting : Settings.ALL) {
       if (setting.scope() == Setting.Scope.SCENARIO

@@ -1,6 +1,7 @@
 package org.etcdbench.core.scenario;
 
 import java.util.Collection;
+import org.etcdbench.core.util.Require;
 
 /**
  * The state of the members' database when a test starts.
@@ -29,15 +30,11 @@ public record Database(long sizeBytes, int history, int freePct, int valueSizeBy
     require(
         sizeBytes >= MIN_BYTES && sizeBytes <= MAX_BYTES,
         "db-size must be 8MiB..1024GiB, got: " + ByteSizes.exact(sizeBytes));
-    require(
-        history >= 1 && history <= MAX_HISTORY,
-        "db-history must be 1.." + MAX_HISTORY + ", got: " + history);
+    Require.inRange("db-history", history, 1, MAX_HISTORY);
     require(
         freePct >= 0 && freePct <= MAX_FREE_PCT,
         "db-free must be 0%.." + MAX_FREE_PCT + "%, got: " + freePct + "%");
-    require(
-        valueSizeBytes >= 0 && valueSizeBytes <= Data.MAX_VALUE_BYTES,
-        "db-value-size must be 0.." + Data.MAX_VALUE_BYTES + ", got: " + valueSizeBytes);
+    Require.inRange("db-value-size", valueSizeBytes, 0, Data.MAX_VALUE_BYTES);
     // the size is reached in steps of one key with all its revisions
     require(
         (double) history * valueSizeBytes * PERCENT / TOLERANCE_PCT * 2 <= sizeBytes,

@@ -52,7 +52,13 @@ public record ValueType<T>(
 
   /** Also validates each value, usually with the constructor of the record that stores it. */
   ValueType<T> checkedBy(Consumer<T> check) {
-    return parsedBy(Values.checked(parser, check)).formattedBy(format);
+    ValueParser<T> checking =
+        (name, text) -> {
+          T value = parser.parse(name, text);
+          check.accept(value);
+          return value;
+        };
+    return parsedBy(checking).formattedBy(format);
   }
 
   /** Also accepts a keyword, whose value is empty. */

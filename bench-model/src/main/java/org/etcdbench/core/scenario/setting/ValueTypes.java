@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.ObjIntConsumer;
 import java.util.regex.Pattern;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.Consistency;
@@ -50,24 +51,20 @@ final class ValueTypes {
   static ValueType<Integer> count(int min, int max) {
     return counted(
         Range.closed((long) min, (long) max),
-        (name, text) -> {
-          int value = Values.count(name, text);
-          Require.inRange(name, value, min, max);
-          return value;
-        });
+        (name, value) -> Require.inRange(name, value, min, max));
   }
 
   static ValueType<Integer> atLeast(long min) {
-    return counted(
-        Range.atLeast(min),
-        (name, text) -> {
-          int value = Values.count(name, text);
-          Require.atLeast(name, value, min);
-          return value;
-        });
+    return counted(Range.atLeast(min), (name, value) -> Require.atLeast(name, value, min));
   }
 
-  private static ValueType<Integer> counted(Range<Long> range, ValueParser<Integer> parser) {
+  private static ValueType<Integer> counted(Range<Long> range, ObjIntConsumer<String> check) {
+    ValueParser<Integer> parser =
+        (name, text) -> {
+          int value = Values.count(name, text);
+          check.accept(name, value);
+          return value;
+        };
     return new ValueType<>(Syntax.COUNT, range, List.of(), parser, String::valueOf);
   }
 

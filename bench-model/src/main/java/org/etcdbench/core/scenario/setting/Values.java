@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -60,20 +59,20 @@ public final class Values {
       return count(name, text);
     }
     OptionalLong bytes = Quantities.bytes(text);
-    if (bytes.isEmpty()) {
-      throw new IllegalArgumentException(
-          name + " must be a number of bytes like 256, 64KiB or 1MiB, got: '" + text + "'");
-    }
+    checkArgument(
+        bytes.isPresent(),
+        "%s must be a number of bytes like 256, 64KiB or 1MiB, got: '%s'",
+        name,
+        text);
     return narrow(name, bytes.getAsLong());
   }
 
   /** Parses a byte count that can exceed 2 GiB. */
   static long size(String name, String text) {
-    return Quantities.bytes(text)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    name + " must be a size like 256MiB or 2GiB, got: '" + text + "'"));
+    OptionalLong bytes = Quantities.bytes(text);
+    checkArgument(
+        bytes.isPresent(), "%s must be a size like 256MiB or 2GiB, got: '%s'", name, text);
+    return bytes.getAsLong();
   }
 
   static int percent(String name, String text) {
@@ -182,20 +181,9 @@ public final class Values {
     };
   }
 
-  /** Returns a parser that also validates each value, usually with a record's constructor. */
-  static <T> ValueParser<T> checked(ValueParser<T> parser, Consumer<T> check) {
-    return (name, text) -> {
-      T value = parser.parse(name, text);
-      check.accept(value);
-      return value;
-    };
-  }
-
   private static int narrow(String name, long value) {
-    if (value < Integer.MIN_VALUE || value > Integer.MAX_VALUE) {
-      throw new IllegalArgumentException(
-          name + " must be at most " + Integer.MAX_VALUE + ", got: " + value);
-    }
+    checkArgument(
+        value == (int) value, "%s must be at most %s, got: %s", name, Integer.MAX_VALUE, value);
     return (int) value;
   }
 }
