@@ -17,24 +17,16 @@ import org.etcdbench.core.scenario.setting.Values;
 
 /** The maps {@code etcd.flags} and {@code etcd.env}, whose keys the user chooses. */
 enum MemberSettings {
-  FLAGS(
-      NestedSettings.ETCD_FLAGS,
-      "[a-z][a-z0-9-]*",
-      "a flag name without leading dashes, like snapshot-count"),
-  ENV(
-      NestedSettings.ETCD_ENV,
-      "[A-Za-z_][A-Za-z0-9_]*",
-      "a variable name of letters, digits and '_', like GOGC");
+  FLAGS("[a-z][a-z0-9-]*", "a flag name without leading dashes, like snapshot-count"),
+  ENV("[A-Za-z_][A-Za-z0-9_]*", "a variable name of letters, digits and '_', like GOGC");
 
   private static final ValueParser<String> ONE_LINE =
       Values.text(Pattern.compile("\\P{Cntrl}+"), "one line of text");
 
-  private final Setting<?> setting;
   private final Pattern name;
   private final String nameRule;
 
-  MemberSettings(Setting<?> setting, String name, String nameRule) {
-    this.setting = setting;
+  MemberSettings(String name, String nameRule) {
     this.name = Pattern.compile(name);
     this.nameRule = nameRule;
   }
@@ -45,16 +37,20 @@ enum MemberSettings {
   }
 
   static boolean holds(Setting<?> setting) {
-    return Stream.of(values()).anyMatch(map -> map.setting.equals(setting));
+    return Stream.of(values()).anyMatch(map -> map.setting().equals(setting));
+  }
+
+  private Setting<?> setting() {
+    return this == FLAGS ? NestedSettings.ETCD_FLAGS : NestedSettings.ETCD_ENV;
   }
 
   String prefix() {
-    return setting.key() + ".";
+    return setting().key() + ".";
   }
 
   /** Reads all valid values of each name, in the order of the profile. */
   Map<String, List<String>> lists(Section etcd) {
-    Section map = etcd.innerWithAnyKeys(setting);
+    Section map = etcd.innerWithAnyKeys(setting());
     Map<String, List<String>> lists = new LinkedHashMap<>();
     for (String entry : map.keys()) {
       if (!name.matcher(entry).matches()) {
@@ -77,7 +73,7 @@ enum MemberSettings {
         .forEach(
             (entry, values) -> {
               if (values.size() > 1) {
-                etcd.innerWithAnyKeys(setting)
+                etcd.innerWithAnyKeys(setting())
                     .report(
                         entry,
                         entry

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Range;
+import com.google.common.io.Resources;
 import java.io.IOException;
 import java.util.List;
 import org.etcdbench.core.scenario.setting.NestedSettings;
@@ -31,7 +32,10 @@ final class ProfileSchema {
   }
 
   static String text() throws IOException {
-    ObjectNode root = (ObjectNode) JSON.readTree(ProfileSchema.class.getResource(TEMPLATE));
+    ObjectNode root =
+        (ObjectNode)
+            JSON.readTree(
+                Resources.toByteArray(Resources.getResource(ProfileSchema.class, TEMPLATE)));
     ProfileSchema schema = new ProfileSchema(root.remove("custom"));
     schema.addKeys(root, SettingDocs.in(Scope.PROFILE));
     for (Setting<?> setting : SettingDocs.in(Scope.SCENARIO)) {

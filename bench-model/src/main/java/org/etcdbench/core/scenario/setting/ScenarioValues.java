@@ -84,8 +84,10 @@ final class ScenarioValues {
     return Optional.ofNullable(test.compaction());
   }
 
-  static Optional<Integer> fixedCount(ApiServers servers) {
-    return servers.perMember() == null ? Optional.of(servers.count()) : Optional.empty();
+  static boolean hasServers(Scenario test, Optional<Integer> fixedCount) {
+    return PerMemberServers.in(test)
+        ? fixedCount.isEmpty()
+        : fixedCount.isPresent() && test.apiServers().map(ApiServers::count).equals(fixedCount);
   }
 
   static Optional<String> housekeeping(Scenario test) {

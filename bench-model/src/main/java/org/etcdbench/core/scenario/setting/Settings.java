@@ -491,7 +491,7 @@ public final class Settings {
       value("api-servers", SERVER_COUNT)
           .describedAs(
               "Number of Kubernetes API servers to imitate: {range}, or `members` for one on each voting member, as with kubeadm. Transactions then compare each key's real revision, and each server sends its watches, polls, leases and lists. Requires a mix whose calls all set `keys`. Changes the default of `watchers` to this number, and of `prev-kv` to `true`. With `members`, `target` is `all`, `watchers` can only be set to 0, and an open load has one value of `conns`, which is rounded up to a multiple of the API servers. Example: `api-servers: 3`.")
-          .value(test -> test.apiServers().map(ScenarioValues::fixedCount))
+          .usedIf(ScenarioValues::hasServers)
           .inFingerprint(test -> test.apiServers().map(ApiServers::count).map(String::valueOf))
           .onlyFor("mixes that update keys")
           .ignoredBy(CUSTOM_CODE);
