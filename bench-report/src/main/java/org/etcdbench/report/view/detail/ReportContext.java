@@ -33,12 +33,11 @@ public final class ReportContext {
   private final Summary summary;
 
   /** Built on demand, because a first screen needs only the summary. */
-  private final Supplier<List<Group>> groups = Suppliers.memoize(this::buildGroups);
+  private final Supplier<Index> index = Suppliers.memoize(this::buildIndex);
 
-  /** Keyed by identity, because {@code equals} would compare all runs. */
-  private final IdentityHashMap<Row, TestRow> tests = new IdentityHashMap<>();
-
-  private final Set<Row> withOwnQuota = Sets.newIdentityHashSet();
+  /** Rows are keyed by identity, because {@code equals} would compare all runs. */
+  private record Index(
+      List<Group> groups, IdentityHashMap<Row, TestRow> tests, Set<Row> withOwnQuota) {}
 
   /**
    * The rows of one test, which differ only in the compared key.
@@ -55,8 +54,10 @@ public final class ReportContext {
     this.summary = summary;
   }
 
-  private List<Group> buildGroups() {
+  private Index buildIndex() {
     List<Group> built = new ArrayList<>();
+    IdentityHashMap<Row, TestRow> tests = new IdentityHashMap<>();
+    Set<Row> withOwnQuota = Sets.newIdentityHashSet();
     for (RowGroup group : RowGroup.of(comparison)) {
       // the summary has a test for each group
       TestRow test = summary.tests().get(built.size());
@@ -68,7 +69,7 @@ public final class ReportContext {
             .forEach(withOwnQuota::add);
       }
     }
-    return List.copyOf(built);
+    return new Index(List.copyOf(built), tests, withOwnQuota);
   }
 
   /** Compares the rows of a result by its default key. */
@@ -99,7 +100,7 @@ public final class ReportContext {
 
   /** The tests, in the comparison's order. */
   public List<Group> groups() {
-    return groups.get();
+    return index.get().groups();
   }
 
   /** Every table and chart below the first screen uses this name, so it spells out the marks. */
@@ -126,12 +127,12 @@ public final class ReportContext {
 
   /** The summary's test for a row of this report. */
   TestRow test(Row row) {
-    return Objects.requireNonNull(tests.get(row));
+    return Objects.requireNonNull(index.get().tests().get(row));
   }
 
   /** Whether a CPU quota slowed this row, but not all rows of its test. */
   boolean hasOwnQuota(Row row) {
-    return withOwnQuota.contains(row);
+    return index.get().withOwnQuota().contains(row);
   }
 
   public Stream<Row> rows() {
