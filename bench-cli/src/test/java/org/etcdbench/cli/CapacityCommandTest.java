@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.etcdbench.cli.console.ExitCode;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,5 +37,18 @@ class CapacityCommandTest {
     assertThat(run.err()).contains(why);
     assertThat(run.out()).isEmpty();
     assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void reportRefusesToCheckATargetAgainstTheTrialsOfASearch() {
+    Path stored =
+        Repo.root()
+            .resolve(
+                "bench-model/src/test/resources/org/etcdbench/core/result/store/e668f1c/capacity");
+
+    CliRun run = CliRun.runBare("report", stored.toString(), "--slo", "p99<1ms");
+
+    assertThat(run.endsWith(ExitCode.USAGE).err()).contains("--slo", "capacity search");
+    assertThat(run.out()).isEmpty();
   }
 }

@@ -205,6 +205,12 @@ public final class ReportCommand implements Callable<Integer> {
 
   /** Replaces the result's targets, unless {@code slos} is empty. */
   private static BenchResult with(List<Slo> slos, BenchResult result) {
+    if (!slos.isEmpty() && result.kind().hasTrials()) {
+      throw new UsageException(
+          "--slo: "
+              + result.id()
+              + " is a capacity search, whose trials miss targets on purpose; to check another target, run capacity with it");
+    }
     return slos.isEmpty() ? result : result.withObjectives(slos);
   }
 
