@@ -2,7 +2,6 @@ package org.etcdbench.cli.docker;
 
 import com.github.dockerjava.api.DockerClient;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -45,18 +44,6 @@ final class DockerCluster extends OwnCluster<MemberContainer> {
   @Override
   public Optional<MemberCpus> memberCpus() {
     return Optional.of(cpus);
-  }
-
-  @Override
-  public void keepLogs(Path target) throws IOException {
-    writeLogs(members(), target);
-  }
-
-  static void writeLogs(List<MemberContainer> members, Path target) throws IOException {
-    Files.createDirectories(target);
-    for (MemberContainer member : members) {
-      member.writeLog(target.resolve(member.endpoint().member() + ".log"));
-    }
   }
 
   @Override

@@ -99,9 +99,7 @@ final class DockerStart {
           ownership,
           cpus.memberCpus());
     } catch (NotReadyException e) {
-      throw e.keeping(
-          kept -> DockerCluster.writeLogs(started, kept),
-          settings.failedLogs().resolve(directory.getFileName()));
+      throw e.keeping(started, settings.failedLogs().resolve(directory.getFileName()));
     } finally {
       if (!ready) {
         control.close();
@@ -226,13 +224,7 @@ final class DockerStart {
     for (MemberContainer member : started) {
       String gone = member.gone().orElse("");
       if (!gone.isEmpty()) {
-        throw new NotReadyException(
-            "member "
-                + member.endpoint().member()
-                + " did not start: "
-                + gone
-                + "; its log:\n"
-                + telltaleLines(member));
+        throw NotReadyException.exited(member, gone, telltaleLines(member));
       }
     }
   }

@@ -90,8 +90,8 @@ final class MemberContainer implements OwnMember, AutoCloseable {
     }
   }
 
-  /** Writes what the member has logged so far to a file, replacing it. */
-  void writeLog(Path file) throws IOException {
+  @Override
+  public void writeLog(Path file) throws IOException {
     try {
       LogFile.write(client, id, file);
     } catch (RuntimeException e) {

@@ -1,5 +1,7 @@
 package org.etcdbench.cluster.connected;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -89,6 +91,20 @@ public abstract class OwnCluster<M extends OwnMember> extends ConnectedCluster {
     Map<String, Path> logs = new LinkedHashMap<>();
     members.forEach(member -> logs.put(member.endpoint().member(), member.log()));
     return logs;
+  }
+
+  @Override
+  public final void keepLogs(Path directory) throws IOException {
+    writeLogs(members, directory);
+  }
+
+  /** Writes each member's log to a directory, which is created if necessary. */
+  public static void writeLogs(List<? extends OwnMember> members, Path directory)
+      throws IOException {
+    Files.createDirectories(directory);
+    for (OwnMember member : members) {
+      member.writeLog(directory.resolve(member.endpoint().member() + ".log"));
+    }
   }
 
   @Override

@@ -1,6 +1,9 @@
 package org.etcdbench.cluster.connected;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.etcdbench.cluster.ClusterException;
@@ -22,6 +25,11 @@ public interface OwnMember {
 
   /** Returns the log file, which exists for the member's lifetime. */
   Path log();
+
+  /** Writes what the member has logged so far to a file, replacing it. */
+  default void writeLog(Path file) throws IOException {
+    Files.copy(log(), file, StandardCopyOption.REPLACE_EXISTING);
+  }
 
   /** Suspends the member's process. */
   void pause() throws ClusterException, InterruptedException;

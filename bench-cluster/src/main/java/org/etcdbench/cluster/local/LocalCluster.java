@@ -1,9 +1,7 @@
 package org.etcdbench.cluster.local;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -58,11 +56,6 @@ final class LocalCluster extends OwnCluster<MemberProcess> {
   }
 
   @Override
-  public void keepLogs(Path target) throws IOException {
-    copyLogs(members(), target);
-  }
-
-  @Override
   public Optional<MemberCpus> memberCpus() {
     return Optional.of(limits.memberCpus());
   }
@@ -75,16 +68,6 @@ final class LocalCluster extends OwnCluster<MemberProcess> {
     return Objects.requireNonNull(directory.getParent()).getFileName()
         + "-"
         + directory.getFileName();
-  }
-
-  static void copyLogs(List<MemberProcess> members, Path target) throws IOException {
-    Files.createDirectories(target);
-    for (MemberProcess member : members) {
-      Files.copy(
-          member.log(),
-          target.resolve(member.log().getFileName().toString()),
-          StandardCopyOption.REPLACE_EXISTING);
-    }
   }
 
   /** Shuts the first member down, and returns its database file. */

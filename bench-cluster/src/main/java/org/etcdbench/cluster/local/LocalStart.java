@@ -88,9 +88,7 @@ final class LocalStart {
       ready = true;
       return cluster;
     } catch (NotReadyException e) {
-      throw e.keeping(
-          kept -> LocalCluster.copyLogs(started, kept),
-          settings.failedLogs().resolve(launcher.directory().getFileName()));
+      throw e.keeping(started, settings.failedLogs().resolve(launcher.directory().getFileName()));
     } finally {
       if (!ready) {
         control.close();
@@ -177,13 +175,7 @@ final class LocalStart {
       Optional<String> gone = member.gone();
       if (gone.isPresent()) {
         requirePort(member);
-        throw new NotReadyException(
-            "member "
-                + member.endpoint().member()
-                + " did not start: "
-                + gone.get()
-                + "; its log:\n"
-                + member.telltaleLines());
+        throw NotReadyException.exited(member, gone.get(), member.telltaleLines());
       }
     }
   }

@@ -2,7 +2,10 @@ package org.etcdbench.cluster.local;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.etcdbench.cluster.ClusterException;
+import org.etcdbench.cluster.connected.OwnCluster;
+import org.etcdbench.cluster.connected.OwnMember;
 
 /** Thrown if managed members were started but did not become healthy. */
 public final class NotReadyException extends ClusterException {
@@ -12,17 +15,21 @@ public final class NotReadyException extends ClusterException {
     super(message);
   }
 
-  /** Writes the logs of members to a directory. */
-  @FunctionalInterface
-  public interface Logs {
-    /** Writes the logs, creating the directory if necessary. */
-    void writeTo(Path directory) throws IOException;
+  /**
+   * Reports a member that exited.
+   *
+   * @param gone see {@link OwnMember#gone}
+   */
+  public static NotReadyException exited(OwnMember member, String gone, String logLines) {
+    String name = member.endpoint().member();
+    return new NotReadyException(
+        "member " + name + " did not start: " + gone + "; its log:\n" + logLines);
   }
 
   /** Saves the logs and returns this failure with their location, or with the error saving them. */
-  public ClusterException keeping(Logs logs, Path directory) {
+  public ClusterException keeping(List<? extends OwnMember> members, Path directory) {
     try {
-      logs.writeTo(directory);
+      OwnCluster.writeLogs(members, directory);
       return new ClusterException(getMessage() + "\nMember logs: " + directory, this);
     } catch (IOException e) {
       return new ClusterException(

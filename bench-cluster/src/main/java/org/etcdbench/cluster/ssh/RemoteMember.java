@@ -95,13 +95,7 @@ final class RemoteMember implements OwnMember {
   void requireRunning() throws NotReadyException {
     Optional<String> gone = gone();
     if (gone.isPresent()) {
-      throw new NotReadyException(
-          "member "
-              + endpoint.member()
-              + " did not start: "
-              + gone.get()
-              + "; its log:\n"
-              + new MemberLog(logFile).telltaleLines());
+      throw NotReadyException.exited(this, gone.get(), new MemberLog(logFile).telltaleLines());
     }
   }
 

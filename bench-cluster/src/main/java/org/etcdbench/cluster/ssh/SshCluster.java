@@ -3,9 +3,6 @@ package org.etcdbench.cluster.ssh;
 import io.etcd.jetcd.Watch;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -99,9 +96,7 @@ final class SshCluster extends OwnCluster<RemoteMember> implements MemberHosts {
       ready = true;
       return new SshCluster(pool, launcher, members, control, changes);
     } catch (NotReadyException e) {
-      throw e.keeping(
-          kept -> copyLogs(members, kept),
-          deployment.members().failedLogs().resolve(launcher.directory()));
+      throw e.keeping(members, deployment.members().failedLogs().resolve(launcher.directory()));
     } catch (IOException e) {
       throw new ClusterException("cannot start " + size + " members: " + e.getMessage(), e);
     } finally {
@@ -147,16 +142,6 @@ final class SshCluster extends OwnCluster<RemoteMember> implements MemberHosts {
   private static void requireRunning(List<RemoteMember> members) throws NotReadyException {
     for (RemoteMember member : members) {
       member.requireRunning();
-    }
-  }
-
-  private static void copyLogs(List<RemoteMember> members, Path target) throws IOException {
-    Files.createDirectories(target);
-    for (RemoteMember member : members) {
-      Files.copy(
-          member.log(),
-          target.resolve(member.endpoint().member() + ".log"),
-          StandardCopyOption.REPLACE_EXISTING);
     }
   }
 
@@ -213,11 +198,6 @@ final class SshCluster extends OwnCluster<RemoteMember> implements MemberHosts {
   @Override
   public Watch watch() {
     return HostWatch.start(changes.used(), pool, launcher.deployment().time());
-  }
-
-  @Override
-  public void keepLogs(Path target) throws IOException {
-    copyLogs(members(), target);
   }
 
   @Override
