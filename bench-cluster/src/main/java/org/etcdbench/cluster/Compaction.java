@@ -23,10 +23,6 @@ record Compaction(MemberLinks members, Time time, Duration each) {
   /** Enough for tens of millions of revisions. */
   private static final Duration MAX_WAIT = Duration.ofHours(1);
 
-  Compaction(MemberLinks members, Time time) {
-    this(members, time, Duration.ofSeconds(30));
-  }
-
   /**
    * Compacts, and keeps waiting while a responsive member is still working.
    *

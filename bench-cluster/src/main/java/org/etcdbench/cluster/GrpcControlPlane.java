@@ -282,7 +282,7 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
   public void compact(long revision) throws ClusterException {
     calls.authenticate();
     try {
-      new Compaction(links(), time).upTo(revision);
+      new Compaction(links(), time, Calls.LONG_TIMEOUT).upTo(revision);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new ClusterException("interrupted while compacting history", e);

@@ -57,7 +57,7 @@ public final class ExistingClusters implements ClusterProvider {
 
   /** Creates a provider that does not check for keys left by other runs. */
   public ExistingClusters(ExistingSettings settings, Access access, MemberFacts facts, Time time) {
-    this(settings, access, facts, time, null);
+    this(settings, access, facts, time, null, GrowthAdvice.GENERAL);
   }
 
   /**
@@ -65,17 +65,8 @@ public final class ExistingClusters implements ClusterProvider {
    *
    * @param facts supplies details that etcd's API lacks
    * @param leftovers checks for other runs' keys before the first write; null to skip the check
+   * @param growthAdvice for a run that writes too much
    */
-  public ExistingClusters(
-      ExistingSettings settings,
-      Access access,
-      MemberFacts facts,
-      Time time,
-      @Nullable LeftoverCheck leftovers) {
-    this(settings, access, facts, time, leftovers, GrowthAdvice.GENERAL);
-  }
-
-  /** Creates a provider with specific advice for a run that writes too much. */
   public ExistingClusters(
       ExistingSettings settings,
       Access access,

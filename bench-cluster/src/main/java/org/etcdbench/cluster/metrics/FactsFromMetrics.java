@@ -1,7 +1,6 @@
 package org.etcdbench.cluster.metrics;
 
 import java.io.IOException;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,34 +34,13 @@ public final class FactsFromMetrics implements MemberFacts {
 
   /** Reads metrics from the members' client URLs. */
   public FactsFromMetrics(Access access, Time time) {
-    this(access, time, member -> Optional.empty());
-  }
-
-  /**
-   * Reads metrics from custom URLs.
-   *
-   * @param elsewhere returns a member's metrics URL, or empty to use its client URL
-   */
-  public FactsFromMetrics(Access access, Time time, Function<Endpoint, Optional<URI>> elsewhere) {
-    this(
-        member ->
-            new MetricsTarget(
-                member.member(),
-                elsewhere.apply(member).orElseGet(() -> member.uri().resolve("/metrics")),
-                null),
-        access,
-        time);
-  }
-
-  private FactsFromMetrics(Function<Endpoint, MetricsTarget> targets, Access access, Time time) {
-    this.targets = targets;
-    this.client = new PageClient(time, MemberLink.ASKED, access.tls().sslContext());
+    this(MemberPages.atClientUrls(Map.of())::of, access, time);
   }
 
   /** Reads metrics from each member's target, and ignores a page that describes another member. */
-  public static FactsFromMetrics at(
-      Function<Endpoint, MetricsTarget> targets, Access access, Time time) {
-    return new FactsFromMetrics(targets, access, time);
+  FactsFromMetrics(Function<Endpoint, MetricsTarget> targets, Access access, Time time) {
+    this.targets = targets;
+    this.client = new PageClient(time, MemberLink.ASKED, access.tls().sslContext());
   }
 
   @Override

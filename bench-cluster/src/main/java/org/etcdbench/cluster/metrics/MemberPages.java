@@ -190,7 +190,7 @@ public record MemberPages(
    * @param statedQuotaBytes the quota of a member that reports none; empty if it was not stated
    */
   public MemberFacts facts(OptionalLong statedQuotaBytes, Access access, Time time) {
-    MemberFacts metrics = FactsFromMetrics.at(this::of, access, time);
+    MemberFacts metrics = new FactsFromMetrics(this::of, access, time);
     return member -> {
       Optional<MemberFacts.Facts> reported = metrics.of(member);
       boolean hasQuota = reported.filter(known -> known.quotaBytes().isPresent()).isPresent();

@@ -122,6 +122,15 @@ public final class Operator implements AutoCloseable {
     return list(members);
   }
 
+  /** Like {@link #members}, but empty on failure, because learners do not serve the list. */
+  public List<MemberEntry> membersIfKnown() throws InterruptedException {
+    try {
+      return members();
+    } catch (ClusterException e) {
+      return List.of();
+    }
+  }
+
   /**
    * Returns which members the queries so far did not cover, because no URL leads to them.
    *

@@ -45,7 +45,7 @@ final class ActivityText {
     activity
         .calls()
         .ifPresent(calls -> loads.add(Units.threeDigits(calls.rangesPerSec()) + " reads/s"));
-    loads.add(SetText.keys(sum(activity, KeySet::keys)));
+    loads.add(Units.groupedCount(sum(activity, KeySet::keys), "key"));
     List<String> summary = new ArrayList<>();
     summary.add(String.join(", ", loads));
     summary.add(activity.cluster() + ", watched for " + activity.length().toSeconds() + " s");

@@ -48,7 +48,7 @@ record MemberSurvey(
     if (statuses.stream().noneMatch(MemberStatus::answered)) {
       throw new ClusterException("no member is responding: " + describeErrors(statuses));
     }
-    List<MemberEntry> listed = listed(operator);
+    List<MemberEntry> listed = operator.membersIfKnown();
     operator.refuseProxy(listed);
     List<Endpoint> endpoints = new ArrayList<>();
     for (int i = 0; i < statuses.size(); i++) {
@@ -94,15 +94,6 @@ record MemberSurvey(
     return statuses.stream()
         .map(member -> member.endpoint() + ": " + String.join(", ", member.errors()))
         .collect(Collectors.joining("; "));
-  }
-
-  /** Returns an empty list on failure, because learners do not serve the member list. */
-  private static List<MemberEntry> listed(Operator operator) throws InterruptedException {
-    try {
-      return operator.members();
-    } catch (ClusterException e) {
-      return List.of();
-    }
   }
 
   /** Chooses the member to read from, preferring a follower to minimize the impact. */

@@ -29,7 +29,7 @@ final class SetText {
     long leasedPct = set.leased() == 0 ? 0 : Math.max(1, PERCENT * set.leased() / set.written());
     return set.path()
         + ": "
-        + keys(set.keys())
+        + Units.groupedCount(set.keys(), "key")
         + (changes.isEmpty() ? "" : ", " + changes)
         + (leasedPct == 0 ? "" : ", " + leasedPct + "% of writes with a lease")
         + " (measured)";
@@ -37,10 +37,6 @@ final class SetText {
 
   private static String change(long count, String what, CapturedActivity activity) {
     return count == 0 ? "" : Units.threeDigits(activity.perSec(count)) + " " + what + "/s";
-  }
-
-  static String keys(long count) {
-    return Units.number(count) + (count == 1 ? " key" : " keys");
   }
 
   /** Describes a set's value sizes. */
@@ -65,7 +61,7 @@ final class SetText {
                         + ", largest "
                         + Units.number(sizes.largest())
                         + " ("
-                        + keys(sizes.count())
+                        + Units.groupedCount(sizes.count(), "key")
                         + ", sampled)"));
     return "value size in bytes: " + (known.isEmpty() ? "assumed" : String.join("; ", known));
   }
@@ -80,7 +76,12 @@ final class SetText {
         .limit(MAX_IDLE)
         .map(
             set ->
-                set.path() + " (" + keys(set.keys()) + ", about " + Units.bytes(bytes(set)) + ")")
+                set.path()
+                    + " ("
+                    + Units.groupedCount(set.keys(), "key")
+                    + ", about "
+                    + Units.bytes(bytes(set))
+                    + ")")
         .collect(Collectors.joining(", ", "", more));
   }
 

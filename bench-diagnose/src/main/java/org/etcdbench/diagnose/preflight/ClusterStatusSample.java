@@ -56,7 +56,7 @@ record ClusterStatusSample(
       List<MemberStatus> statuses =
           Patience.ask(
               time, operator::statuses, all -> all.stream().allMatch(MemberStatus::answered));
-      List<MemberEntry> listed = listed(operator);
+      List<MemberEntry> listed = operator.membersIfKnown();
       endpoints = named(urls, statuses, listed);
       metrics = MetricsCheck.match(settings, endpoints, statuses, listed, access, time);
       health = Patience.ask(time, operator::health, all -> settled(statuses, all));
@@ -75,14 +75,6 @@ record ClusterStatusSample(
   private static boolean settled(List<MemberStatus> statuses, List<MemberHealth> health) {
     return IntStream.range(0, health.size())
         .allMatch(i -> health.get(i).healthy() || !statuses.get(i).answered());
-  }
-
-  private static List<MemberEntry> listed(Operator operator) throws InterruptedException {
-    try {
-      return operator.members();
-    } catch (ClusterException e) {
-      return List.of();
-    }
   }
 
   /** Names each endpoint from the member list, by ID or, if it did not respond, by client URL. */

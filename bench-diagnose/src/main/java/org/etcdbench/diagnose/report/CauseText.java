@@ -1,5 +1,7 @@
 package org.etcdbench.diagnose.report;
 
+import static org.etcdbench.core.util.Units.groupedCount;
+
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -27,12 +29,8 @@ record CauseText(LogCause cause, String title, String evidence, String advice) {
         cause, title(cause), evidence(cause, logs) + consequences(cause), advice(cause, logs));
   }
 
-  static String count(long number, String noun) {
-    return Units.number(number) + " " + noun + (number == 1 ? "" : "s");
-  }
-
   static String times(long number) {
-    return number == 1 ? "once" : number == 2 ? "twice" : count(number, "time");
+    return number == 1 ? "once" : number == 2 ? "twice" : groupedCount(number, "time");
   }
 
   private static String title(LogCause cause) {
@@ -80,25 +78,25 @@ record CauseText(LogCause cause, String title, String evidence, String advice) {
     String held = cause.held().isZero() ? "" : affected(cause, logs);
     return switch (cause.kind()) {
       case QUOTA ->
-          count(cause.events(), "line")
+          groupedCount(cause.events(), "line")
               + " of the logs report"
               + (cause.events() == 1 ? "s" : "")
               + " the NOSPACE alarm or a refused write. The cluster accepts no writes while the alarm is active.";
       case SLOW_DISK ->
-          count(cause.events(), "WAL sync")
+          groupedCount(cause.events(), "WAL sync")
               + (longest.isEmpty() ? " took over 1 s" : longest)
               + "; a healthy disk needs under 10 ms."
               + held;
       case DEFRAGMENTATION, COMPACTION ->
           comparison(cause.slowCompactions())
-              + count(cause.events(), Fault.of(cause.kind()).title())
+              + groupedCount(cause.events(), Fault.of(cause.kind()).title())
               + (longest.isEmpty() ? " ran" : longest)
               + "."
               + held;
-      case AUTHENTICATION -> count(cause.events(), "login") + longest + "." + held;
-      case LEASE_REVOCATIONS -> count(cause.events(), "revocation") + longest + "." + held;
+      case AUTHENTICATION -> groupedCount(cause.events(), "login") + longest + "." + held;
+      case LEASE_REVOCATIONS -> groupedCount(cause.events(), "revocation") + longest + "." + held;
       case MEMBER_STALLED ->
-          count(cause.events(), "small request")
+          groupedCount(cause.events(), "small request")
               + longest
               + ", mostly within the member, and not waiting for other members."
               + held;
@@ -114,7 +112,7 @@ record CauseText(LogCause cause, String title, String evidence, String advice) {
               + ", while no slow sync or large request was logged."
               + held;
       case PEERS ->
-          count(cause.events(), "warning")
+          groupedCount(cause.events(), "warning")
               + " about failed health checks of a peer, or dropped messages to it; most on "
               + cause.member()
               + ".";
@@ -123,7 +121,7 @@ record CauseText(LogCause cause, String title, String evidence, String advice) {
               ? "Linearizable reads waited too long for the leader's confirmation "
                   + times(cause.events())
                   + "."
-              : count(cause.waitingRequests(), "slow request")
+              : groupedCount(cause.waitingRequests(), "slow request")
                   + " coincided with no large request, slow sync, election or compaction on the same member, and no stall of the leader."
                   + held;
     };
@@ -133,7 +131,7 @@ record CauseText(LogCause cause, String title, String evidence, String advice) {
       LogCause cause, LogAnalysis logs, String longest, String held) {
     return (cause.events() == 0
             ? "Large requests were running, but spent most of their own time waiting."
-            : count(
+            : groupedCount(
                     cause.events(),
                     cause.kind() == Kind.LARGE_LISTS ? "expensive read" : "expensive write")
                 + longest
@@ -148,7 +146,7 @@ record CauseText(LogCause cause, String title, String evidence, String advice) {
         + (cause.held().isZero() ? "" : " for about " + LogTimes.time(cause.held()))
         + ", and could serve only serializable reads."
         + (cause.events() > 1
-            ? " The logs show " + count(cause.events(), "such period") + "."
+            ? " The logs show " + groupedCount(cause.events(), "such period") + "."
             : "");
   }
 
@@ -195,7 +193,7 @@ record CauseText(LogCause cause, String title, String evidence, String advice) {
     String size =
         Texts.join(
             ", ",
-            slow.keys() == null ? "" : count(slow.keys(), "key"),
+            slow.keys() == null ? "" : groupedCount(slow.keys(), "key"),
             slow.bytes() == null || request.type() == LoggedRequest.Type.COUNT
                 ? ""
                 : Units.bytes(slow.bytes()));
@@ -221,11 +219,13 @@ record CauseText(LogCause cause, String title, String evidence, String advice) {
     String requests =
         cause.waitingRequests() == 0 || cause.kind() == Kind.UNEXPLAINED
             ? ""
-            : " " + count(cause.waitingRequests(), "slow request") + " waited during that time.";
+            : " "
+                + groupedCount(cause.waitingRequests(), "slow request")
+                + " waited during that time.";
     return requests
         + (cause.lateHeartbeats() == 0
             ? ""
-            : " " + count(cause.lateHeartbeats(), "late heartbeat") + " coincided.");
+            : " " + groupedCount(cause.lateHeartbeats(), "late heartbeat") + " coincided.");
   }
 
   private static String advice(LogCause cause, LogAnalysis logs) {

@@ -1,7 +1,5 @@
 package org.etcdbench.diagnose.report;
 
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -49,16 +47,6 @@ public record LogAnswer(
         coverage(logs));
   }
 
-  /** A time in UTC, without the zone. */
-  public static String time(Instant at) {
-    return LogTimes.time(at);
-  }
-
-  /** Formats a duration in milliseconds, seconds or minutes. */
-  public static String time(Duration time) {
-    return LogTimes.time(time);
-  }
-
   private static String nothingFound(LogAnalysis logs) {
 
     if (logs.members().isEmpty()) {
@@ -67,7 +55,7 @@ public record LogAnswer(
     return (logs.requests().count() == 0
             ? "No known fault or slow request in "
             : "No known fault and only rare, brief delays in ")
-        + CauseText.count(logs.lines() - logs.unknownLines(), "etcd line")
+        + Units.groupedCount(logs.lines() - logs.unknownLines(), "etcd line")
         + (logs.unusualWarnings().isEmpty() ? "" : ", but other warnings");
   }
 
@@ -90,7 +78,7 @@ public record LogAnswer(
     }
     return events
         + " Of "
-        + CauseText.count(requests.count(), "slow request")
+        + Units.groupedCount(requests.count(), "slow request")
         + ": "
         + Stream.of(Cost.values())
             .filter(cost -> requests.count(cost) > 0)
@@ -118,13 +106,13 @@ public record LogAnswer(
     List<String> sentences = new ArrayList<>();
     if (logs.members().isEmpty()) {
       return List.of(
-          CauseText.count(logs.lines(), "line")
+          Units.groupedCount(logs.lines(), "line")
               + " of other programs, and none of the etcd server.");
     }
     sentences.add(
-        CauseText.count(logs.lines(), "line")
+        Units.groupedCount(logs.lines(), "line")
             + " of "
-            + CauseText.count(logs.members().size(), "member")
+            + Units.groupedCount(logs.members().size(), "member")
             + (timeline == null
                 ? ", without times."
                 : ", "
@@ -132,7 +120,7 @@ public record LogAnswer(
                     + (logs.assumedUtc() ? " (times without a zone are read as UTC)." : " UTC.")));
     sentences.add(
         "Not understood: "
-            + CauseText.count(logs.unknownLines(), "line")
+            + Units.groupedCount(logs.unknownLines(), "line")
             + logs.sources().stream()
                 .filter(source -> source.firstUnknownLine() != null)
                 .findFirst()
@@ -147,7 +135,7 @@ public record LogAnswer(
             + ".");
     if (logs.cutLines() > 0) {
       sentences.add(
-          "Cut short and read in part: " + CauseText.count(logs.cutLines(), "line") + ".");
+          "Cut short and read in part: " + Units.groupedCount(logs.cutLines(), "line") + ".");
     }
     logs.sources().stream()
         .filter(source -> source.failure() != null)

@@ -90,7 +90,7 @@ final class LogTables {
                         group.name(),
                         Units.number(group.requests()),
                         Units.number(group.expensive()),
-                        LogAnswer.time(group.time()),
+                        LogTimes.time(group.time()),
                         group.bytes() == 0 ? "-" : Units.bytes(group.bytes())))
             .toList());
   }
@@ -101,8 +101,8 @@ final class LogTables {
         slow.request().type().label(),
         slow.cost().label(),
         slow.member(),
-        slow.at() == null ? "-" : LogAnswer.time(slow.at()),
-        slow.took() == null ? "-" : LogAnswer.time(slow.took()),
+        slow.at() == null ? "-" : LogTimes.time(slow.at()),
+        slow.took() == null ? "-" : LogTimes.time(slow.took()),
         slow.keys() == null ? "-" : Units.number(slow.keys()),
         slow.bytes() == null ? "-" : Units.bytes(slow.bytes()));
   }
