@@ -19,6 +19,7 @@ import org.etcdbench.cli.cluster.StatusCommand;
 import org.etcdbench.cli.cluster.UpCommand;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Verbosity;
+import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.diagnose.CaptureCommand;
 import org.etcdbench.cli.diagnose.DiagnoseCommand;
 import org.etcdbench.cli.diagnose.LogsCommand;
@@ -117,9 +118,18 @@ final class Commands {
 
   private static CommandLine of(Surroundings surroundings, Predicate<String> needed) {
     CommandLine root = withSubcommands(new RootCommand(), entries(surroundings, needed), needed);
+    addHelpOptions(root.getCommandSpec());
     Verbosity.addTo(root.getCommandSpec());
     HelpPages.addTo(root);
     return root.setCaseInsensitiveEnumValuesAllowed(true);
+  }
+
+  /** Adds {@code -h} and {@code -V} to a command and its subcommands, unless it is only a name. */
+  private static void addHelpOptions(CommandSpec command) {
+    if (command.userObject() != null) {
+      command.mixinStandardHelpOptions(true).versionProvider(new Version());
+      command.subcommands().values().forEach(below -> addHelpOptions(below.getCommandSpec()));
+    }
   }
 
   private static CommandLine withSubcommands(

@@ -1,7 +1,6 @@
 package org.etcdbench.cli;
 
 import org.etcdbench.cli.console.Surroundings;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -11,8 +10,6 @@ import picocli.CommandLine.Spec;
 /** Prints a shell completion script. */
 @Command(
     name = "completion",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description = "Print a shell completion script for commands, options and profiles.")
 @Usage(examples = {"source <(etcd-bench completion bash)", "etcd-bench completion fish | source"})
 final class CompletionCommand implements Runnable {

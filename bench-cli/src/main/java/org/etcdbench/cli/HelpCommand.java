@@ -2,7 +2,6 @@ package org.etcdbench.cli;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.CommandHelp;
 import org.etcdbench.cli.help.TerminalHelp;
 import org.etcdbench.cli.help.Usage;
@@ -14,11 +13,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Prints a command's help. Unlike picocli's help command, supports nested subcommands. */
-@Command(
-    name = "help",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
-    description = "Print the complete help for a command.")
+@Command(name = "help", description = "Print the complete help for a command.")
 @Usage(examples = {"etcd-bench help run", "etcd-bench help benchmark put"})
 final class HelpCommand implements Runnable {
   @Spec private CommandSpec spec;

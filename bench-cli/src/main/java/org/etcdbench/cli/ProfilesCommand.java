@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.etcdbench.cli.console.Surroundings;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.ShippedProfiles;
@@ -20,8 +19,6 @@ import picocli.CommandLine.Spec;
 /** Lists the built-in profiles, or prints one. */
 @Command(
     name = "profiles",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description = "List the built-in profiles, or print one as a starting point for your own.")
 @Usage(
     examples = {"etcd-bench profiles", "etcd-bench profiles kubernetes > mine.yaml"},

@@ -1,7 +1,6 @@
 package org.etcdbench.cli;
 
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.CommandList;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.help.Usage.Exit;
@@ -11,11 +10,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The top-level command, which requires a subcommand. */
-@Command(
-    name = "etcd-bench",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
-    description = "Benchmark etcd clusters and compare cluster sizes.")
+@Command(name = "etcd-bench", description = "Benchmark etcd clusters and compare cluster sizes.")
 @Usage(
     examples = {"etcd-bench profiles", "etcd-bench run quick", "etcd-bench run -h"},
     exitCodes = {

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.TypedCommand;
 import org.etcdbench.cli.console.UsageException;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.options.ClientUrls;
 import org.etcdbench.cli.options.Options;
@@ -36,8 +35,6 @@ import picocli.CommandLine.Spec;
 /** Prints a Kubernetes Job or a Slurm script that starts several workers. */
 @Command(
     name = "workers",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description =
         "Print a Kubernetes Job or a Slurm script that generates load from several machines.")
 @Usage(

@@ -14,7 +14,6 @@ import org.etcdbench.cli.console.OptionValues;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Verbosity;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.help.Usage.Exit;
 import org.etcdbench.cli.options.EtcdOptions;
@@ -49,8 +48,6 @@ import picocli.CommandLine.Spec;
 /** Runs a command line of etcd's {@code benchmark} tool. */
 @Command(
     name = "benchmark",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description =
         "Run a command of etcd's benchmark tool, with its flags and output. "
             + BenchmarkHelp.DEFAULT_CLUSTER)

@@ -12,7 +12,6 @@ import org.etcdbench.cli.console.ResultPlaces;
 import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.help.Usage.Exit;
 import org.etcdbench.cli.options.Detail;
@@ -55,8 +54,6 @@ import picocli.CommandLine.Spec;
 /** Finds the highest rate that meets a latency target. */
 @Command(
     name = "capacity",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description =
         "Find the highest request rate that meets a latency target, or the cluster sizes that sustain your rate. Each test and size in the profile gets its own search, which also names the bottleneck.")
 @Usage(

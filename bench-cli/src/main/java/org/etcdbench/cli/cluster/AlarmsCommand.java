@@ -2,7 +2,6 @@ package org.etcdbench.cli.cluster;
 
 import java.util.List;
 import org.etcdbench.cli.console.Surroundings;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.cluster.operate.Operator;
@@ -12,11 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Lists or disarms alarms. */
-@Command(
-    name = "alarms",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
-    description = "List active alarms. Exit with 1 if there are any.")
+@Command(name = "alarms", description = "List active alarms. Exit with 1 if there are any.")
 @Usage(
     examples = {
       "etcd-bench cluster alarms --endpoints 10.0.0.1:2379",

@@ -1,7 +1,6 @@
 package org.etcdbench.cli.cluster;
 
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.CommandList;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.help.Usage.Exit;
@@ -13,8 +12,6 @@ import picocli.CommandLine.Spec;
 /** Groups the subcommands that manage and inspect clusters. */
 @Command(
     name = "cluster",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description = "Start a local test cluster, or inspect the members of any cluster.")
 @Usage(
     examples = {

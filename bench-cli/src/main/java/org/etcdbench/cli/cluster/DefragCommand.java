@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Set;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cluster.Allowance;
 import org.etcdbench.cluster.ClusterException;
@@ -28,8 +27,6 @@ import picocli.CommandLine.Option;
 /** Defragments members. */
 @Command(
     name = "defrag",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description =
         "Defragment the members one at a time, the leader last, and stop if a member is unhealthy. A member does not serve requests while it is being defragmented.")
 @Usage(

@@ -6,7 +6,6 @@ import java.util.concurrent.Callable;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cluster.ClusterException;
@@ -20,8 +19,6 @@ import picocli.CommandLine.Spec;
 /** Stops a cluster started by {@code cluster up}. */
 @Command(
     name = "down",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description = "Stop the cluster started by 'cluster up' and delete its data.")
 @Usage(
     examples = {"etcd-bench cluster down", "etcd-bench cluster down --name secure"},

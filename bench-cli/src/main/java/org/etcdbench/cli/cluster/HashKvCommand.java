@@ -1,7 +1,6 @@
 package org.etcdbench.cli.cluster;
 
 import org.etcdbench.cli.console.Surroundings;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cluster.operate.Operator;
 import org.etcdbench.core.result.member.DataHashes;
@@ -11,8 +10,6 @@ import picocli.CommandLine.Command;
 /** Compares members' data. */
 @Command(
     name = "hashkv",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description =
         "Check that all voting members have the same data at one revision. Exit with 1 if the data differs or cannot be compared, as when a member has no endpoint.")
 @Usage(

@@ -2,7 +2,6 @@ package org.etcdbench.cli.cluster;
 
 import java.util.List;
 import org.etcdbench.cli.console.Surroundings;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.cluster.NotPermittedException;
@@ -14,8 +13,6 @@ import picocli.CommandLine.Command;
 /** Checks the health of each member. */
 @Command(
     name = "health",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description =
         "Check the health of each member. Exit with 1 if a member is unhealthy or an alarm is active.")
 @Usage(

@@ -2,7 +2,6 @@ package org.etcdbench.cli.cluster;
 
 import java.util.List;
 import org.etcdbench.cli.console.Surroundings;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.cluster.operate.Operator;
@@ -11,11 +10,7 @@ import org.etcdbench.core.scenario.Outcome;
 import picocli.CommandLine.Command;
 
 /** Shows the member list. */
-@Command(
-    name = "members",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
-    description = "List the members of the cluster.")
+@Command(name = "members", description = "List the members of the cluster.")
 @Usage(
     examples = {
       "etcd-bench cluster members",

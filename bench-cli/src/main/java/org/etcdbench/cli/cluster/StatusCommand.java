@@ -2,7 +2,6 @@ package org.etcdbench.cli.cluster;
 
 import java.util.List;
 import org.etcdbench.cli.console.Surroundings;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cluster.operate.Operator;
 import org.etcdbench.core.result.MemberStatus;
@@ -13,8 +12,6 @@ import picocli.CommandLine.Command;
 /** Prints the status of each member. */
 @Command(
     name = "status",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description =
         "Show the status of each member. Exit with 1 if a member does not respond or reports errors.")
 @Usage(

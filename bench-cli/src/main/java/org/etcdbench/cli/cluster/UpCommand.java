@@ -14,7 +14,6 @@ import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.options.EtcdOptions;
 import org.etcdbench.cli.options.HostOptions;
@@ -47,8 +46,6 @@ import picocli.CommandLine.Spec;
 /** Starts a test cluster. */
 @Command(
     name = "up",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description =
         "Start a test cluster, on this machine or on hosts, and print how to connect to it. The cluster runs until 'cluster down'.")
 @Usage(

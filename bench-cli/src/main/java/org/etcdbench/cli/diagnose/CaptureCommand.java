@@ -14,7 +14,6 @@ import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.Steps;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.help.Usage.Exit;
 import org.etcdbench.cli.options.JsonOption;
@@ -40,8 +39,6 @@ import picocli.CommandLine.Spec;
 /** Writes a profile with a load like that of a running cluster. */
 @Command(
     name = "capture",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description =
         "Observe the client traffic of a running cluster and write a profile with a similar load. Nothing is written to the cluster.")
 @Usage(

@@ -26,7 +26,6 @@ import org.etcdbench.cli.console.Steps;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.help.Usage.Exit;
 import org.etcdbench.cli.options.Heading;
@@ -60,8 +59,6 @@ import picocli.CommandLine.Spec;
 /** Judges any mix of evidence about a cluster. */
 @Command(
     name = "diagnose",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description =
         "Find what is wrong with a cluster, from logs, status, metrics, snapshots or Prometheus.")
 @Usage(

@@ -14,7 +14,6 @@ import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.help.Usage.Exit;
 import org.etcdbench.cli.options.Heading;
@@ -36,11 +35,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Analyzes the logs of an etcd cluster. */
-@Command(
-    name = "logs",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
-    description = "Find out from etcd's logs why it failed or was slow.")
+@Command(name = "logs", description = "Find out from etcd's logs why it failed or was slow.")
 @Usage(
     examples = {
       "journalctl -u etcd --since today | etcd-bench logs",

@@ -23,7 +23,6 @@ import org.etcdbench.cli.console.Steps;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.FitnessOptions;
@@ -61,8 +60,6 @@ import picocli.CommandLine.Spec;
 /** Checks that the cluster, disk, network and load generator are ready for a benchmark. */
 @Command(
     name = "preflight",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description =
         "Check that the cluster, disk, network and this machine are ready for a benchmark. Exit with 1 if a check fails. Nothing is written to the cluster, and nothing is deleted without --remove-leftovers.")
 @Usage(

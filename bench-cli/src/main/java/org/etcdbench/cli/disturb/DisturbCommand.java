@@ -10,7 +10,6 @@ import java.util.concurrent.Callable;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.help.Usage.Exit;
 import org.etcdbench.cli.options.Detail;
@@ -45,8 +44,6 @@ import picocli.CommandLine.Spec;
 /** Applies faults or membership changes under load, and reports the impact on clients. */
 @Command(
     name = "disturb",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description =
         "Add, stop, kill or upgrade members under load, and report the impact on clients, the recovery time and any lost writes.")
 @Usage(

@@ -19,7 +19,6 @@ import org.etcdbench.cli.console.Steps;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.JsonOption;
@@ -56,11 +55,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Converts another tool's output into a result. */
-@Command(
-    name = "import",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
-    description = "Import results from another tool or from a table.")
+@Command(name = "import", description = "Import results from another tool or from a table.")
 @Usage(
     examples = {
       "etcd-bench import table.md -p key_size=8,value_size=256",

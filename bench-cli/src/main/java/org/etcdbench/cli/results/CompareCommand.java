@@ -19,7 +19,6 @@ import org.etcdbench.cli.console.ResultPlaces;
 import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.DocumentFormatOption;
@@ -66,8 +65,6 @@ import picocli.CommandLine.Spec;
 /** Compares the scenarios of saved results. */
 @Command(
     name = "compare",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description =
         "Compare tests that differ in one key, within one result or across several results.")
 @Usage(

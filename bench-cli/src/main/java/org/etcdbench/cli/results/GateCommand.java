@@ -10,7 +10,6 @@ import org.etcdbench.cli.console.DocumentPrinter;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.UsageException;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.help.Usage.Exit;
 import org.etcdbench.cli.options.Detail;
@@ -42,8 +41,6 @@ import picocli.CommandLine.Spec;
 /** Decides whether a result is worse than a baseline; the decision is the exit code. */
 @Command(
     name = "gate",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description = "Compare a result with a baseline. Exit with 10 on a regression.")
 @Usage(
     examples = {

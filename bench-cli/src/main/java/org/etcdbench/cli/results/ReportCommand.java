@@ -16,7 +16,6 @@ import org.etcdbench.cli.console.ResultPlaces;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.Heading;
@@ -43,11 +42,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Prints saved results, or converts them to other formats. */
-@Command(
-    name = "report",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
-    description = "Print a saved result, or convert it to other formats.")
+@Command(name = "report", description = "Print a saved result, or convert it to other formats.")
 @Usage(
     examples = {
       "etcd-bench report results/latest",

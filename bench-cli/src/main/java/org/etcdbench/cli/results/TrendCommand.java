@@ -13,7 +13,6 @@ import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.InputFiles;
 import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.UsageException;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.JsonOption;
@@ -44,8 +43,6 @@ import picocli.CommandLine.Spec;
 /** Detects performance changes in a series of results. */
 @Command(
     name = "trend",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description = "Find lasting performance changes in a directory of results.")
 @Usage(
     examples = {

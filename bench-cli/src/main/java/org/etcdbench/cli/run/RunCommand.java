@@ -16,7 +16,6 @@ import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Verbosity;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.help.Usage.Exit;
 import org.etcdbench.cli.options.Detail;
@@ -56,11 +55,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Runs a profile. */
-@Command(
-    name = "run",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
-    description = "Run a profile, print a summary and save the result.")
+@Command(name = "run", description = "Run a profile, print a summary and save the result.")
 @Usage(
     examples = {
       "etcd-bench run quick",

@@ -14,7 +14,6 @@ import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
-import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.help.Usage.Exit;
 import org.etcdbench.cli.options.DocumentFormatOption;
@@ -54,8 +53,6 @@ import picocli.CommandLine.Spec;
 /** Predicts writes after a change of membership, from a running cluster or a saved result. */
 @Command(
     name = "predict",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
     description =
         "List the options for a cluster with slow members, or predict latency through every member after adding, removing or replacing members, or moving the leadership. The membership is not changed.")
 @Usage(
