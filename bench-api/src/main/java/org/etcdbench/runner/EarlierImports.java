@@ -34,23 +34,14 @@ final class EarlierImports {
     earlier.scenarios().stream()
         .filter(row -> row.key(ScenarioKey.TARGET).equals(Optional.of(Target.ALL.label())))
         .forEach(row -> counterparts.remove(keysWithoutTarget(row)));
-    return new BenchResult(
-        earlier.schemaVersion(),
-        earlier.id(),
-        earlier.status(),
-        earlier.startedAt(),
-        earlier.endedAt(),
-        earlier.profile(),
-        earlier.environment(),
+    return earlier.withScenarios(
         earlier.scenarios().stream()
             .map(
                 row ->
                     Optional.ofNullable(counterparts.get(row.keys()))
                         .map(test -> withKeysOf(test, row))
                         .orElse(row))
-            .toList(),
-        null,
-        null);
+            .toList());
   }
 
   private static List<Optional<String>> keysWithoutTarget(ScenarioResult row) {

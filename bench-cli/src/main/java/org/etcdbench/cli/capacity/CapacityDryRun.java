@@ -6,7 +6,6 @@ import java.util.Set;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.report.compare.RowWords;
@@ -25,11 +24,7 @@ final class CapacityDryRun {
    */
   static void print(Plan plan, Experiment.Capacity search, String total, SummaryOutput output) {
     List<ScenarioResult> tests =
-        plan.scenarios().stream()
-            .map(
-                test ->
-                    new ScenarioResult(test, List.of(), new Verdict(List.of()), null, null, null))
-            .toList();
+        plan.scenarios().stream().map(ScenarioResult::withoutRuns).toList();
     RowWords words =
         RowWords.of(
             tests,

@@ -1,10 +1,8 @@
 package org.etcdbench.cli.run;
 
-import java.util.List;
 import java.util.Set;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.RowWords;
@@ -15,14 +13,11 @@ public final class TestNames {
 
   public TestNames(Plan plan, ScenarioKey... leftOut) {
     this.words =
-        RowWords.of(plan.scenarios().stream().map(TestNames::row).toList(), Set.of(leftOut));
+        RowWords.of(
+            plan.scenarios().stream().map(ScenarioResult::withoutRuns).toList(), Set.of(leftOut));
   }
 
   public String of(Scenario test) {
-    return words.of(row(test));
-  }
-
-  private static ScenarioResult row(Scenario test) {
-    return new ScenarioResult(test, List.of(), new Verdict(List.of()), null, null, null);
+    return words.of(ScenarioResult.withoutRuns(test));
   }
 }

@@ -8,7 +8,6 @@ import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.result.derived.DriverOverhead;
 import org.etcdbench.core.run.checks.GeneratorInfluence;
 import org.etcdbench.core.run.scenario.MeasuredRun;
@@ -37,7 +36,7 @@ record TargetRequests(Slo target, ScenarioResult test, List<ScenarioResult> part
   }
 
   static ScenarioResult row(Scenario scenario, RunResult run) {
-    return new ScenarioResult(scenario, List.of(run), new Verdict(List.of()), null, null, null);
+    return ScenarioResult.unjudged(scenario, List.of(run));
   }
 
   /** The operation of these requests; empty if they are all that the test measures. */

@@ -168,17 +168,13 @@ final class DisturbedLoads implements AutoCloseable {
   private void record(ActiveLoad load, LoopResult loop) {
     Row row = Objects.requireNonNull(rows.get(load.scenario()));
     IterationResult iteration =
-        new IterationResult(
-            IterationResult.Kind.MEASUREMENT,
-            row.iterations.size() + 1,
-            loop.startedAt(),
-            loop.windowNs(),
-            loop.recording().outcomes(),
-            loop.recording().errorTexts(),
-            0,
-            loop.generator(),
-            null,
-            null);
+        IterationResult.measurement(
+                row.iterations.size() + 1,
+                loop.startedAt(),
+                loop.windowNs(),
+                loop.recording().outcomes(),
+                loop.recording().errorTexts())
+            .with(loop.generator());
     row.iterations.add(iteration);
     row.series.addAll(LoadSeries.of(iteration, loop.recording().intervals()));
     row.findings.addAll(load.findings());

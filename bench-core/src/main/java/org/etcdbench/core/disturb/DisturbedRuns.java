@@ -86,13 +86,10 @@ final class DisturbedRuns {
   }
 
   private static ScenarioResult merge(ScenarioResult first, ScenarioResult second) {
-    return new ScenarioResult(
+    return ScenarioResult.judged(
         first.scenario(),
         Stream.concat(first.runs().stream(), second.runs().stream()).toList(),
-        new Verdict(distinct(first.verdict().findings(), second.verdict().findings())),
-        null,
-        null,
-        null);
+        new Verdict(distinct(first.verdict().findings(), second.verdict().findings())));
   }
 
   /** A run without an audit leaves the total unknown, unless another run has lost writes. */

@@ -117,15 +117,7 @@ record Shortfall(boolean fellBehind, double shareOfLate, @Nullable FinalBacklog 
 
   /** Adds this decision to the counts of the window, or of one of its request types. */
   ScheduleResult addTo(ScheduleResult counts) {
-    return new ScheduleResult(
-        counts.due(),
-        counts.sent(),
-        counts.endedLate(),
-        counts.okLate(),
-        counts.waited(),
-        counts.mostBacklog(),
-        Math.round(counts.okLate() * shareOfLate),
-        fellBehind,
-        finalBacklog);
+    return counts.withShortfall(
+        Math.round(counts.okLate() * shareOfLate), fellBehind, finalBacklog);
   }
 }

@@ -124,11 +124,7 @@ final class ResultMerger {
     GeneratorResult own = worker.generator();
     CompletionRate rate = own.completions();
     double share = worker.windowNs() / (double) Math.max(1, windowNs);
-    return new GeneratorResult(
-        own.elapsedNs(),
-        own.cpuNs(),
-        own.busiestThreadPct(),
-        own.requests(),
+    return own.withChecks(
         own.sampledInFlight()
             .map(
                 seen ->
@@ -138,11 +134,7 @@ final class ResultMerger {
                         seen.standardError() * share,
                         seen.meanLateNs()))
             .orElse(null),
-        own.schedule(),
-        rate == null ? null : new CompletionRate(rate.okPerSec() * share, rate.clockNs()),
-        own.compilationNs(),
-        own.driverCpuNs(),
-        own.okOutside());
+        rate == null ? null : new CompletionRate(rate.okPerSec() * share, rate.clockNs()));
   }
 
   private static CompletionRate completions(List<CompletionRate> all) {

@@ -157,8 +157,7 @@ public final class ScaleOutTable {
 
   /** Whether this run alone yields the right cause and, with one client, the right slow members. */
   private static boolean isRight(Case known, Scenario test, RunResult run) {
-    ScenarioResult alone =
-        new ScenarioResult(test, List.of(run), new Verdict(run.findings()), null, null, null);
+    ScenarioResult alone = ScenarioResult.judged(test, List.of(run), new Verdict(run.findings()));
     Cause.Kind found = Causes.of(alone).orElseThrow().kind();
     Cause.Kind expected = known.causes().get(test.members());
     if (expected == null ? BLAMING.contains(found) : found != expected) {

@@ -21,9 +21,7 @@ public record ComparedRuns(Instant endedAt, List<List<ScenarioSummary>> byTest) 
 
   private static List<ScenarioSummary> eachRun(ScenarioResult row, boolean withService) {
     return row.measuredRuns().stream()
-        .map(
-            run ->
-                new ScenarioResult(row.scenario(), List.of(run), row.verdict(), null, null, null))
+        .map(run -> ScenarioResult.judged(row.scenario(), List.of(run), row.verdict()))
         .map(alone -> ScenarioSummary.of(alone, withService))
         .toList();
   }

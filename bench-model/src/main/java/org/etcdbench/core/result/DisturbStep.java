@@ -50,57 +50,42 @@ public record DisturbStep(
 
   /** Returns a copy with the given run number. */
   public DisturbStep inRun(int number) {
-    return new DisturbStep(
-        event,
-        what,
-        failure,
-        atSeconds,
-        tookSeconds,
-        impacts,
-        seen,
-        joined,
-        number,
-        database,
-        watch,
-        probeReads);
+    return copy(event, what, impacts, number, database, watch, probeReads);
   }
 
   /** Returns a copy with the given initial database; null means an empty database. */
   public DisturbStep on(@Nullable Database other) {
-    return new DisturbStep(
-        event,
-        what,
-        failure,
-        atSeconds,
-        tookSeconds,
-        impacts,
-        seen,
-        joined,
-        run,
-        other,
-        watch,
-        probeReads);
+    return copy(event, what, impacts, run, other, watch, probeReads);
   }
 
   /** Returns a copy with the cost of its lagging watch. */
   public DisturbStep with(WatchLag lag) {
-    return new DisturbStep(
-        event,
-        what,
-        failure,
-        atSeconds,
-        tookSeconds,
-        impacts,
-        seen,
-        joined,
-        run,
-        database,
-        lag,
-        probeReads);
+    return copy(event, what, impacts, run, database, lag, probeReads);
   }
 
   /** Returns a copy with the probe's reads during a pause of the load. */
   public DisturbStep withProbeReads(Latency reads) {
+    return copy(event, what, impacts, run, database, watch, reads);
+  }
+
+  /** Returns a copy whose event and description begin with this label. */
+  public DisturbStep withLabel(String label) {
+    return copy(label + event, label + what, impacts, run, database, watch, probeReads);
+  }
+
+  /** Returns a copy with other impacts. */
+  public DisturbStep withImpacts(List<RequestImpact> others) {
+    return copy(event, what, others, run, database, watch, probeReads);
+  }
+
+  private DisturbStep copy(
+      String event,
+      String what,
+      List<RequestImpact> impacts,
+      @Nullable Integer run,
+      @Nullable Database database,
+      @Nullable WatchLag watch,
+      @Nullable Latency probeReads) {
     return new DisturbStep(
         event,
         what,
@@ -113,7 +98,7 @@ public record DisturbStep(
         run,
         database,
         watch,
-        reads);
+        probeReads);
   }
 
   /** Returns the error message, if the step failed. */

@@ -81,6 +81,47 @@ public record GeneratorResult(
         okOutsideOfPart);
   }
 
+  /** Returns a copy with another CPU time of the process. */
+  public GeneratorResult withCpuNs(long ns) {
+    return copy(ns, inFlight, schedule, completions, okOutside);
+  }
+
+  /** Returns a copy with other schedule statistics. */
+  public GeneratorResult with(ScheduleResult other) {
+    return copy(cpuNs, inFlight, other, completions, okOutside);
+  }
+
+  /** Returns a copy with other independent checks of the throughput. */
+  public GeneratorResult withChecks(@Nullable InFlight sampled, @Nullable CompletionRate rate) {
+    return copy(cpuNs, sampled, schedule, rate, okOutside);
+  }
+
+  /** Removes trimmed requests, and the independent checks, which describe the whole window. */
+  public GeneratorResult without(long cut) {
+    ScheduleResult later = schedule == null ? null : schedule.without(cut);
+    // the failures before the window were trimmed with its first second
+    return copy(cpuNs, null, later, null, okOutside == null ? null : 0L);
+  }
+
+  private GeneratorResult copy(
+      long cpuNs,
+      @Nullable InFlight inFlight,
+      @Nullable ScheduleResult schedule,
+      @Nullable CompletionRate completions,
+      @Nullable Long okOutside) {
+    return new GeneratorResult(
+        elapsedNs,
+        cpuNs,
+        busiestThreadPct,
+        requests,
+        inFlight,
+        schedule,
+        completions,
+        compilationNs,
+        driverCpuNs,
+        okOutside);
+  }
+
   /** CPU time of the generator for each request, in microseconds; NaN without requests. */
   public double cpuUsPerRequest() {
     return requests == 0 ? Double.NaN : cpuNs / NS_PER_US / requests;

@@ -61,6 +61,32 @@ public record IterationResult(
     MEASUREMENT
   }
 
+  /** Creates an untrimmed measurement that has none of the optional statistics. */
+  public static IterationResult measurement(
+      int index,
+      Instant startedAt,
+      long windowNs,
+      List<OutcomeResult> outcomes,
+      Map<String, Long> errorTexts) {
+    return new IterationResult(
+        Kind.MEASUREMENT, index, startedAt, windowNs, outcomes, errorTexts, 0, null, null, null);
+  }
+
+  /** Returns a copy with these statistics of the load generator. */
+  public IterationResult with(GeneratorResult other) {
+    return new IterationResult(
+        kind,
+        index,
+        startedAt,
+        windowNs,
+        outcomes,
+        errorTexts,
+        trimmedNs,
+        other,
+        sliceOkPerSec,
+        okByMember);
+  }
+
   /** Returns successful requests per second within the window; NaN if the window is empty. */
   public double okPerSec() {
     return windowNs == 0 ? Double.NaN : okInWindow() / (windowNs / NS_PER_S);

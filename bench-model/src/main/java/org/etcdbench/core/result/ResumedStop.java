@@ -51,13 +51,10 @@ public record ResumedStop(
         .findFirst()
         .map(
             then ->
-                new ScenarioResult(
+                ScenarioResult.judged(
                     row.scenario(),
                     Stream.concat(row.withFirstRuns(keptRuns).runs().stream(), then.runs().stream())
                         .toList(),
-                    then.verdict(),
-                    null,
-                    null,
-                    null));
+                    then.verdict()));
   }
 }

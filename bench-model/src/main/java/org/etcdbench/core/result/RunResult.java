@@ -63,44 +63,41 @@ public record RunResult(
   /** Returns a copy with other measurements and findings. */
   public RunResult with(
       List<IterationResult> iterations, @Nullable Observations observed, List<Finding> findings) {
-    return new RunResult(
-        run,
-        position,
-        startedAt,
-        keyPrefix,
-        pinned,
-        before,
-        after,
-        iterations,
-        observed,
-        findings,
-        sharedCluster,
-        workers,
-        hosts,
-        replaced);
+    return copy(position, iterations, observed, findings, sharedCluster, workers, hosts, replaced);
   }
 
   /** Returns a copy that records the run's position on a shared cluster. */
   public RunResult on(SharedCluster shared) {
-    return withContext(shared, workers, hosts, replaced);
+    return copy(position, iterations, observed, findings, shared, workers, hosts, replaced);
   }
 
   /** Returns a copy with the per-worker results; pass empty for a single process. */
   public RunResult by(Optional<WorkerResults> senders) {
-    return withContext(sharedCluster, senders.orElse(null), hosts, replaced);
+    WorkerResults workers = senders.orElse(null);
+    return copy(position, iterations, observed, findings, sharedCluster, workers, hosts, replaced);
   }
 
   /** Returns a copy with the members' hosts; an empty list clears them. */
   public RunResult at(List<MemberHost> placement) {
-    return withContext(sharedCluster, workers, placement.isEmpty() ? null : placement, replaced);
+    List<MemberHost> hosts = placement.isEmpty() ? null : placement;
+    return copy(position, iterations, observed, findings, sharedCluster, workers, hosts, replaced);
   }
 
   /** Returns a copy that records the spoiled runs it replaces. */
   public RunResult replacing(List<ReplacedRun> spoiled) {
-    return withContext(sharedCluster, workers, hosts, spoiled);
+    return copy(position, iterations, observed, findings, sharedCluster, workers, hosts, spoiled);
   }
 
-  private RunResult withContext(
+  /** Returns a copy with another position in the execution order. */
+  public RunResult withPosition(int other) {
+    return copy(other, iterations, observed, findings, sharedCluster, workers, hosts, replaced);
+  }
+
+  private RunResult copy(
+      int position,
+      List<IterationResult> iterations,
+      @Nullable Observations observed,
+      List<Finding> findings,
       @Nullable SharedCluster sharedCluster,
       @Nullable WorkerResults workers,
       @Nullable List<MemberHost> hosts,

@@ -54,6 +54,21 @@ public record ScenarioResult(
     return new ScenarioResult(scenario, List.of(), verdict, null, imported, null);
   }
 
+  /** Creates a measured row whose bottleneck has not been analyzed. */
+  public static ScenarioResult judged(Scenario scenario, List<RunResult> runs, Verdict verdict) {
+    return new ScenarioResult(scenario, runs, verdict, null, null, null);
+  }
+
+  /** Creates a row that only combines the figures of runs. Its verdict has no findings. */
+  public static ScenarioResult unjudged(Scenario scenario, List<RunResult> runs) {
+    return judged(scenario, runs, new Verdict(List.of()));
+  }
+
+  /** Creates a row without runs, which is enough to name and identify a test. */
+  public static ScenarioResult withoutRuns(Scenario scenario) {
+    return unjudged(scenario, List.of());
+  }
+
   /** Keeps only the first runs. The verdict and the cause are unchanged. */
   ScenarioResult withFirstRuns(int repetitions) {
     return new ScenarioResult(

@@ -70,6 +70,13 @@ public record ScheduleResult(
         finalBacklog);
   }
 
+  /** Returns a copy that records whether, and how far, the load fell behind. */
+  public ScheduleResult withShortfall(
+      long okBehind, boolean fellBehind, @Nullable FinalBacklog finalBacklog) {
+    return new ScheduleResult(
+        due, sent, endedLate, okLate, waited, mostBacklog, okBehind, fellBehind, finalBacklog);
+  }
+
   /** Returns the scheduled request rate over a window of the given length. */
   public double offeredPerSec(long windowNs) {
     return windowNs == 0 ? Double.NaN : due / (windowNs / NS_PER_S);

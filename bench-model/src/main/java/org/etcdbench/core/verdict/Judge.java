@@ -64,8 +64,7 @@ public final class Judge {
   /** Like {@link #judge}, without looking for the bottleneck. */
   public ScenarioResult judgeWithoutCause(Scenario scenario, List<RunResult> measured) {
     List<RunResult> runs = Disturbances.excused(scenario, measured);
-    ScenarioResult unjudged =
-        new ScenarioResult(scenario, runs, new Verdict(List.of()), null, null, null);
+    ScenarioResult unjudged = ScenarioResult.unjudged(scenario, runs);
     List<Finding> findings = new ArrayList<>();
     runs.forEach(run -> findings.addAll(run.findings()));
     findings.addAll(ofDroppedRuns(runs));
@@ -90,7 +89,7 @@ public final class Judge {
       MemberCpuChecks.of(unjudged).ifPresent(findings::add);
     }
     Verdict verdict = verdict(unjudged, unjudged, findings.stream().distinct().toList());
-    return new ScenarioResult(scenario, runs, verdict, null, null, null);
+    return ScenarioResult.judged(scenario, runs, verdict);
   }
 
   /**
@@ -100,12 +99,10 @@ public final class Judge {
   public static ScenarioResult judgeDisturbed(Scenario scenario, RunResult run) {
     List<RunResult> runs = List.of(run);
     List<Finding> findings = new ArrayList<>(run.findings());
-    findings.addAll(
-        GeneratorChecks.ofDisturbed(
-            new ScenarioResult(scenario, runs, new Verdict(List.of()), null, null, null)));
+    findings.addAll(GeneratorChecks.ofDisturbed(ScenarioResult.unjudged(scenario, runs)));
     findings.addAll(WorkerChecks.of(runs));
-    return new ScenarioResult(
-        scenario, runs, new Verdict(findings.stream().distinct().toList()), null, null, null);
+    return ScenarioResult.judged(
+        scenario, runs, new Verdict(findings.stream().distinct().toList()));
   }
 
   /** Judges one request type of a mix, which inherits the findings of the whole run. */
@@ -116,8 +113,7 @@ public final class Judge {
             whole.verdict().findings().stream()
                 .filter(finding -> !OF_ALL_KINDS.contains(finding.code()))
                 .toList());
-    ScenarioResult unjudged =
-        new ScenarioResult(part, runs, new Verdict(List.of()), null, null, null);
+    ScenarioResult unjudged = ScenarioResult.unjudged(part, runs);
     findings.addAll(ofDroppedRuns(runs).stream().filter(one -> !findings.contains(one)).toList());
     errors(unjudged, findings);
     // events are late whenever their writes are
@@ -128,7 +124,7 @@ public final class Judge {
           .filter(note -> findings.stream().noneMatch(one -> one.code() == note.code()))
           .ifPresent(findings::add);
     }
-    return new ScenarioResult(part, runs, verdict(unjudged, whole, findings), null, null, null);
+    return ScenarioResult.judged(part, runs, verdict(unjudged, whole, findings));
   }
 
   private static List<Finding> ofDroppedRuns(List<RunResult> runs) {

@@ -16,7 +16,6 @@ import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.TrialVerdict;
-import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.OperationRows;
@@ -95,10 +94,8 @@ public record CapacityAnswer(
     return answers;
   }
 
-  /** A row without runs, which is enough to name and identify the test. */
   private static ScenarioResult row(CapacityResult search) {
-    return new ScenarioResult(
-        search.scenario(), List.of(), new Verdict(List.of()), null, null, null);
+    return ScenarioResult.withoutRuns(search.scenario());
   }
 
   /** The values that identify a test, excluding its rate. */
@@ -275,16 +272,12 @@ public record CapacityAnswer(
         .map(whole -> rowsOf(only, whole, result))
         .map(
             rows ->
-                new ScenarioResult(
+                ScenarioResult.unjudged(
                     rows.get(0).scenario(),
                     rows.stream()
                         .flatMap(row -> row.runs().stream())
                         .filter(run -> counted.contains(run.run()))
-                        .toList(),
-                    new Verdict(List.of()),
-                    null,
-                    null,
-                    null))
+                        .toList()))
         .filter(ScenarioResult::measuredAnything)
         .map(Measured::of);
   }

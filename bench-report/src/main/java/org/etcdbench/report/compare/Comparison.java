@@ -77,6 +77,11 @@ public record Comparison(ComparedKey key, List<String> values, List<Group> group
       startSpreads = Map.copyOf(startSpreads);
     }
 
+    /** Returns a copy with other measurements. */
+    public Row with(ScenarioResult other) {
+      return new Row(value, other, source, startSpreads, separateQuota);
+    }
+
     /** Estimates how a metric differs from the baseline row, across runs. */
     public Difference differenceTo(Row base, Metric metric) {
       if (separateQuota != base.separateQuota) {

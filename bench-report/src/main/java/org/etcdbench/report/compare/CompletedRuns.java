@@ -131,8 +131,7 @@ public final class CompletedRuns {
             .filter(one -> !one.runs().isEmpty() && one.scenario().equals(row.result().scenario()))
             .findFirst()
             .orElse(row.result());
-    return new Comparison.Row(
-        row.value(), test, row.source(), row.startSpreads(), row.separateQuota());
+    return row.with(test);
   }
 
   private static ScenarioResult without(

@@ -109,15 +109,7 @@ public record Difference(
             Math.min(ratio.ratio(), 1 / range.high()), Math.max(ratio.ratio(), 1 / range.low()));
     LogEstimate logs = decided.logs();
     RatioEstimate tested =
-        new RatioEstimate(
-            ratio.design(),
-            ratio.baseSize(),
-            ratio.size(),
-            ratio.ratio(),
-            inverted,
-            decided.p(),
-            ratio.superiority(),
-            logs == null ? null : logs.reciprocal());
+        ratio.withTest(inverted, decided.p(), logs == null ? null : logs.reciprocal());
     return new Difference(metric, base, other, tested, "", inverse.adjustedP());
   }
 

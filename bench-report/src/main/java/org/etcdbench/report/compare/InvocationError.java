@@ -97,17 +97,7 @@ public final class InvocationError {
       RatioEstimate of, double[] baseScores, double[] otherScores, double logError) {
     return LogEstimate.unpaired(baseScores, otherScores)
         .map(runs -> runs.withError(logError))
-        .map(
-            all ->
-                new RatioEstimate(
-                    of.design(),
-                    of.baseSize(),
-                    of.size(),
-                    of.ratio(),
-                    all.interval95(of.ratio()),
-                    all.pBeyond(1),
-                    of.superiority(),
-                    all))
+        .map(all -> of.withTest(all.interval95(of.ratio()), all.pBeyond(1), all))
         .orElse(of);
   }
 

@@ -50,13 +50,10 @@ public final class ResumedStops {
     return stored.scenarios().stream()
         .map(
             row ->
-                new ScenarioResult(
+                ScenarioResult.judged(
                     row.scenario(),
                     row.runs().stream().filter(run -> run.run() > keptRuns).toList(),
-                    row.verdict(),
-                    null,
-                    null,
-                    null))
+                    row.verdict()))
         .toList();
   }
 

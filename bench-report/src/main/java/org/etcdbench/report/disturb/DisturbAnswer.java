@@ -112,20 +112,7 @@ public record DisturbAnswer(
     List<DisturbStep> steps = new ArrayList<>();
     for (DisturbStep step : disturbed.steps()) {
       String label = databaseOf(step, disturbed.steps()).map(own -> own + ": ").orElse("");
-      steps.add(
-          new DisturbStep(
-              label + step.event(),
-              label + step.what(),
-              step.failure(),
-              step.atSeconds(),
-              step.tookSeconds(),
-              step.impacts(),
-              step.seen(),
-              step.joined(),
-              step.run(),
-              step.database(),
-              step.watch(),
-              step.probeReads()));
+      steps.add(step.withLabel(label));
     }
     return new DisturbResult(steps, disturbed.audit(), disturbed.storage(), disturbed.leases());
   }

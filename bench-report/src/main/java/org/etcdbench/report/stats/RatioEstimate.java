@@ -218,6 +218,11 @@ public record RatioEstimate(
     return averages.build().sorted().toArray();
   }
 
+  /** Returns the same ratio with the outcome of another significance test. */
+  public RatioEstimate withTest(Interval interval, double p, @Nullable LogEstimate logs) {
+    return new RatioEstimate(design, baseSize, size, ratio, interval, p, superiority, logs);
+  }
+
   /** The 95% interval; empty if there are too few scores. */
   public Optional<Interval> interval95() {
     return Optional.ofNullable(interval);

@@ -94,21 +94,10 @@ public record DisturbedEvent(List<DisturbStep> runs) {
         runs.stream()
             .map(
                 step ->
-                    new DisturbStep(
-                        step.event(),
-                        step.what(),
-                        step.failure(),
-                        step.atSeconds(),
-                        step.tookSeconds(),
+                    step.withImpacts(
                         step.impacts().stream()
                             .filter(impact -> RequestKind.of(impact).equals(kind))
-                            .toList(),
-                        step.seen(),
-                        step.joined(),
-                        step.run(),
-                        step.database(),
-                        step.watch(),
-                        step.probeReads()))
+                            .toList()))
             .toList());
   }
 

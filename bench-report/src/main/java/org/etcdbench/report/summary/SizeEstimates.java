@@ -133,9 +133,6 @@ final class SizeEstimates {
 
   private static Comparison.Row source(Comparison.Row row, CpuTimeMethod method) {
     ScenarioResult extra = row.result().onOneCpu();
-    return method == CpuTimeMethod.ONE_CPU && extra != null
-        ? new Comparison.Row(
-            row.value(), extra, row.source(), row.startSpreads(), row.separateQuota())
-        : row;
+    return method == CpuTimeMethod.ONE_CPU && extra != null ? row.with(extra) : row;
   }
 }

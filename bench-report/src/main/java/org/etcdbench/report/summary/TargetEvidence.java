@@ -56,13 +56,7 @@ record TargetEvidence(
   private List<Comparison.Row> withEachDroppedRun(Comparison.Row row) {
     List<Comparison.Row> rows = new ArrayList<>();
     for (RunResult run : wholeDroppedRuns(row.result()).toList()) {
-      Comparison.Row earlier =
-          new Comparison.Row(
-              row.value(),
-              restoring(run.startedAt(), row.result()),
-              row.source(),
-              row.startSpreads(),
-              row.separateQuota());
+      Comparison.Row earlier = row.with(restoring(run.startedAt(), row.result()));
       if (!missesOnlyByPause(earlier, restoring(run.startedAt(), testOf(row)))) {
         rows.add(earlier);
       }
@@ -84,15 +78,12 @@ record TargetEvidence(
     Stream<RunResult> others =
         row.runs().stream()
             .filter(run -> restored.stream().noneMatch(one -> one.run() == run.run()));
-    return new ScenarioResult(
+    return ScenarioResult.judged(
         row.scenario(),
         Stream.concat(others, restored.stream())
             .sorted(Comparator.comparingInt(RunResult::run))
             .toList(),
-        row.verdict(),
-        null,
-        null,
-        null);
+        row.verdict());
   }
 
   private ScenarioResult testOf(Comparison.Row row) {

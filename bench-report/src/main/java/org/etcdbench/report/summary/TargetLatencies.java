@@ -85,17 +85,8 @@ final class TargetLatencies {
                     Stream.of(Latency.of(never, 0, NEVER_NS, NEVER_NS)))
                 .toList());
     return Measured.of(
-        new IterationResult(
-            IterationResult.Kind.MEASUREMENT,
-            1,
-            Instant.EPOCH,
-            0,
-            List.of(new OutcomeResult(Outcome.OK, all, all, null)),
-            Map.of(),
-            0,
-            null,
-            null,
-            null));
+        IterationResult.measurement(
+            1, Instant.EPOCH, 0, List.of(new OutcomeResult(Outcome.OK, all, all, null)), Map.of()));
   }
 
   /** A response time in milliseconds; infinite if timeouts decide it, and NaN without data. */

@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.report.compare.RowWords;
@@ -229,9 +228,7 @@ record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
             });
   }
 
-  /** A row without runs, which is enough to derive the test's name. */
   private static ScenarioResult unmeasured(TrendSeries series) {
-    return new ScenarioResult(
-        series.scenario(), List.of(), new Verdict(List.of()), null, null, null);
+    return ScenarioResult.withoutRuns(series.scenario());
   }
 }

@@ -115,29 +115,16 @@ public final class Forks {
 
   /** Each process counts its runs and clusters from 1. */
   private static RunResult placed(RunResult run, int runsBefore, int clustersBefore) {
-    SharedCluster shared =
-        run.sharing()
-            .map(of -> new SharedCluster(of.cluster() + clustersBefore, of.place()))
-            .orElse(null);
-    return new RunResult(
-        run.run(),
-        run.position() + runsBefore,
-        run.startedAt(),
-        run.keyPrefix(),
-        run.pinned(),
-        run.before(),
-        run.after(),
-        run.iterations(),
-        run.observed(),
-        run.findings(),
-        shared,
-        run.workers(),
-        run.hosts(),
+    List<ReplacedRun> replaced =
         run.replacedRuns().stream()
             // the runs that resuming dropped are attached anew, because they may move
             .filter(spoiled -> spoiled.evidence().isEmpty())
             .map(spoiled -> placed(spoiled, runsBefore, clustersBefore))
-            .toList());
+            .toList();
+    RunResult moved = run.withPosition(run.position() + runsBefore).replacing(replaced);
+    return run.sharing()
+        .map(of -> moved.on(new SharedCluster(of.cluster() + clustersBefore, of.place())))
+        .orElse(moved);
   }
 
   /** A run that lost a host keeps its place in the result that was resumed. */

@@ -53,34 +53,10 @@ final class SharedMachine {
   }
 
   private static IterationResult apportioned(IterationResult iteration, double share) {
-    GeneratorResult own =
-        iteration
-            .recordedGenerator()
-            .map(
-                all ->
-                    new GeneratorResult(
-                        all.elapsedNs(),
-                        Math.round(all.cpuNs() * share),
-                        all.busiestThreadPct(),
-                        all.requests(),
-                        all.inFlight(),
-                        all.schedule(),
-                        all.completions(),
-                        all.compilationNs(),
-                        all.driverCpuNs(),
-                        all.okOutside()))
-            .orElse(null);
-    return new IterationResult(
-        iteration.kind(),
-        iteration.index(),
-        iteration.startedAt(),
-        iteration.windowNs(),
-        iteration.outcomes(),
-        iteration.errorTexts(),
-        iteration.trimmedNs(),
-        own,
-        iteration.sliceOkPerSec(),
-        iteration.okByMember());
+    return iteration
+        .recordedGenerator()
+        .map(all -> iteration.with(all.withCpuNs(Math.round(all.cpuNs() * share))))
+        .orElse(iteration);
   }
 
   private static Observations withOtherRuns(Observations seen, double otherRunsPct) {

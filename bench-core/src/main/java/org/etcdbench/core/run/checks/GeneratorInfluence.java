@@ -8,7 +8,6 @@ import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
@@ -85,7 +84,6 @@ public final class GeneratorInfluence {
   }
 
   private static List<DelayEffect> effects(Scenario test, RunResult run) {
-    return GeneratorChecks.effects(
-        new ScenarioResult(test, List.of(run), new Verdict(List.of()), null, null, null));
+    return GeneratorChecks.effects(ScenarioResult.unjudged(test, List.of(run)));
   }
 }

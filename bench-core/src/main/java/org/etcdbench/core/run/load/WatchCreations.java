@@ -63,17 +63,8 @@ public record WatchCreations(IterationResult iteration, List<IntervalRecording> 
     }
     IterationRecording all = recorder.finish();
     return new WatchCreations(
-        new IterationResult(
-            IterationResult.Kind.MEASUREMENT,
-            1,
-            startedAt,
-            Math.max(1, lastNs.get()),
-            all.outcomes(),
-            all.errorTexts(),
-            0,
-            null,
-            null,
-            null),
+        IterationResult.measurement(
+            1, startedAt, Math.max(1, lastNs.get()), all.outcomes(), all.errorTexts()),
         all.intervals());
   }
 

@@ -172,10 +172,7 @@ public final class MeasuredRows {
   /** The rows that have extra runs on one CPU, without any measured runs. */
   public List<ScenarioResult> onlyOnOneCpu() {
     return runs.keySet().stream()
-        .map(
-            test ->
-                withOneCpu(
-                    new ScenarioResult(test, List.of(), new Verdict(List.of()), null, null, null)))
+        .map(test -> withOneCpu(ScenarioResult.withoutRuns(test)))
         .filter(row -> row.onOneCpu() != null)
         .toList();
   }

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.etcdbench.core.load.ReleasedWindow;
 import org.etcdbench.core.load.record.IterationRecording;
 import org.etcdbench.core.result.IterationResult;
-import org.etcdbench.core.result.IterationResult.Kind;
 import org.etcdbench.core.result.MemberLatency;
 import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.result.SeriesPoint;
@@ -63,17 +62,8 @@ final class ProvisionalIterations {
   }
 
   private IterationResult empty(ReleasedWindow window, int number) {
-    return new IterationResult(
-        Kind.MEASUREMENT,
-        firstIndex + number,
-        window.startedAt(),
-        0,
-        List.of(),
-        Map.of(),
-        0,
-        null,
-        null,
-        null);
+    return IterationResult.measurement(
+        firstIndex + number, window.startedAt(), 0, List.of(), Map.of());
   }
 
   private IterationResult plus(

@@ -90,23 +90,7 @@ record SteadyPart(LoopResult result, long trimmedNs, @Nullable Finding finding) 
     Long windowNs = whole.windowNs();
     return new LoopResult.Part(
         kept,
-        generator == null ? null : without(generator, cut),
+        generator == null ? null : generator.without(cut),
         windowNs == null ? null : Math.max(1, windowNs - seconds * NS_PER_S));
-  }
-
-  /** Removes trimmed requests, and the independent checks, which describe the whole window. */
-  private static GeneratorResult without(GeneratorResult whole, long cut) {
-    return new GeneratorResult(
-        whole.elapsedNs(),
-        whole.cpuNs(),
-        whole.busiestThreadPct(),
-        whole.requests(),
-        null,
-        whole.openSchedule().map(schedule -> schedule.without(cut)).orElse(null),
-        null,
-        whole.compilationNs(),
-        whole.driverCpuNs(),
-        // the failures before the window were trimmed with its first second
-        whole.okOutside() == null ? null : 0L);
   }
 }

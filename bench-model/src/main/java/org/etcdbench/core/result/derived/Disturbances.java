@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.etcdbench.core.result.FinalBacklog;
-import org.etcdbench.core.result.GeneratorResult;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScheduleResult;
@@ -114,40 +113,7 @@ public final class Disturbances {
       IterationResult window, boolean fellBehind, FinalBacklog backlog) {
     ScheduleResult counts = window.schedule().orElseThrow();
     ScheduleResult schedule =
-        new ScheduleResult(
-            counts.due(),
-            counts.sent(),
-            counts.endedLate(),
-            counts.okLate(),
-            counts.waited(),
-            counts.mostBacklog(),
-            fellBehind ? counts.okExcluded() : 0,
-            fellBehind,
-            backlog);
-    return new IterationResult(
-        window.kind(),
-        window.index(),
-        window.startedAt(),
-        window.windowNs(),
-        window.outcomes(),
-        window.errorTexts(),
-        window.trimmedNs(),
-        with(window.recordedGenerator().orElseThrow(), schedule),
-        window.sliceOkPerSec(),
-        window.okByMember());
-  }
-
-  private static GeneratorResult with(GeneratorResult generator, ScheduleResult schedule) {
-    return new GeneratorResult(
-        generator.elapsedNs(),
-        generator.cpuNs(),
-        generator.busiestThreadPct(),
-        generator.requests(),
-        generator.inFlight(),
-        schedule,
-        generator.completions(),
-        generator.compilationNs(),
-        generator.driverCpuNs(),
-        generator.okOutside());
+        counts.withShortfall(fellBehind ? counts.okExcluded() : 0, fellBehind, backlog);
+    return window.with(window.recordedGenerator().orElseThrow().with(schedule));
   }
 }
