@@ -113,10 +113,11 @@ public record Difference(
     return new Difference(metric, base, other, tested, "", inverse.adjustedP());
   }
 
-  /** Like {@link #of}, with the Hodges-Lehmann ratio and rank test that {@code gate} uses. */
-  public static Difference byRanks(
-      Metric metric, ScenarioResult base, ScenarioResult other, boolean sameResult) {
-    return estimated(metric, base, other, scored -> ranks(scored, base, other, sameResult));
+  /**
+   * Like {@link #of} for separate results, with {@code gate}'s Hodges-Lehmann ratio and rank test.
+   */
+  public static Difference byRanks(Metric metric, ScenarioResult base, ScenarioResult other) {
+    return estimated(metric, base, other, scored -> ranks(scored, base, other));
   }
 
   private static Difference estimated(
@@ -258,18 +259,11 @@ public record Difference(
         scores(metric, other));
   }
 
-  private static RatioEstimate ranks(
-      Metric metric, ScenarioResult base, ScenarioResult other, boolean sameResult) {
+  private static RatioEstimate ranks(Metric metric, ScenarioResult base, ScenarioResult other) {
     if (hasBatches(metric, base) && hasBatches(metric, other)) {
       return RatioEstimate.withinRun(parts(metric, base), parts(metric, other));
     }
-    double[] a = scores(metric, base);
-    double[] b = scores(metric, other);
-    boolean pairs =
-        sameResult
-            && a.length >= RatioEstimate.LEAST_PAIRS
-            && RunPairs.sameRepetitions(base, other);
-    return pairs ? RatioEstimate.paired(a, b) : RatioEstimate.unpaired(a, b);
+    return RatioEstimate.unpaired(scores(metric, base), scores(metric, other));
   }
 
   /** Whether the row is a single run with enough iterations to estimate from. */

@@ -269,7 +269,7 @@ public final class Gate {
 
   private static Candidate candidate(
       Checks checks, GatedRow row, ScenarioResult base, ScenarioResult other, Metric metric) {
-    Difference ranked = Difference.byRanks(metric.lowerBound(), base, other, false);
+    Difference ranked = Difference.byRanks(metric.lowerBound(), base, other);
     Difference difference =
         new Difference(metric, ranked.base(), ranked.other(), ranked.ratio(), ranked.whyNot());
     Metric scored = metric.atEqualWork(List.of(base, other)).lowerBound();

@@ -36,9 +36,6 @@ public record RatioEstimate(
     double superiority,
     @Nullable LogEstimate logs) {
 
-  /** With fewer pairs, ranks give no 95% interval. */
-  public static final int LEAST_PAIRS = 6;
-
   private static final double ALPHA = 1 - Sample.CONFIDENCE;
 
   public RatioEstimate {

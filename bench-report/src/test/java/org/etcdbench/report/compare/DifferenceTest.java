@@ -41,15 +41,10 @@ class DifferenceTest {
   }
 
   @Test
-  void ranksNeedSixPairs() {
-    assertThat(
-            Difference.byRanks(Metrics.QPS, row(1, 5, 1.6), row(1, 5, 2.4), true)
-                .has(Design.UNPAIRED))
-        .isTrue();
-    assertThat(
-            Difference.byRanks(Metrics.QPS, row(1, 6, 1.6), row(1, 6, 2.4), true)
-                .has(Design.PAIRED))
-        .isTrue();
+  void ranksTreatRunsAsIndependent() {
+    Difference ranked = Difference.byRanks(Metrics.QPS, row(1, 6, 1.6), row(1, 6, 2.4));
+
+    assertThat(ranked.has(Design.UNPAIRED)).isTrue();
   }
 
   @Test
