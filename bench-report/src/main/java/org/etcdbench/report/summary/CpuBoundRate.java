@@ -22,15 +22,18 @@ final class CpuBoundRate {
 
   private CpuBoundRate() {}
 
-  /** One rate for each measured run; empty unless every run has one. */
-  static Optional<double[]> overRuns(ScenarioResult row, CpuTimeMethod method) {
+  /**
+   * For each measured run, a score that is proportional to the throughput on separate machines: the
+   * rate, or the number of serving members. Empty unless every run has one.
+   */
+  static Optional<double[]> scores(ScenarioResult row, CpuTimeMethod method) {
     boolean countMembers = countsMembers(row.scenario(), method);
-    double[] rates =
+    double[] scores =
         row.measuredRuns().stream()
             .flatMapToDouble(run -> (countMembers ? servingMembers(run) : of(run)).stream())
             .toArray();
-    return Optional.of(rates)
-        .filter(all -> all.length > 0 && all.length == row.measuredRuns().size());
+    boolean complete = scores.length > 0 && scores.length == row.measuredRuns().size();
+    return complete ? Optional.of(scores) : Optional.empty();
   }
 
   /** Whether every measured run has the members' CPU time. */
@@ -38,7 +41,7 @@ final class CpuBoundRate {
     return row.measuredRuns().stream().allMatch(run -> of(run).isPresent());
   }
 
-  /** Whether {@link #overRuns} gives the number of serving members instead of a rate. */
+  /** Whether {@link #scores} gives the number of serving members instead of a rate. */
   static boolean countsMembers(Scenario test, CpuTimeMethod method) {
     return method == CpuTimeMethod.IN_TURN && isLocal(test);
   }

@@ -86,7 +86,7 @@ final class OtherLimits {
   private static boolean syncsOutlastCpu(ScenarioResult row) {
     double perCpuSec =
         Stream.ofNullable(row.onOneCpu())
-            .flatMap(extra -> CpuBoundRate.overRuns(extra, CpuTimeMethod.ONE_CPU).stream())
+            .flatMap(extra -> CpuBoundRate.scores(extra, CpuTimeMethod.ONE_CPU).stream())
             .flatMapToDouble(Arrays::stream)
             .average()
             .orElse(Double.NaN);

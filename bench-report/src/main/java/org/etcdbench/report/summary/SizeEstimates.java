@@ -69,8 +69,8 @@ final class SizeEstimates {
     CpuTimeMethod method = method(base, row);
     Comparison.Row from = source(base, method);
     Comparison.Row to = source(row, method);
-    double[] before = CpuBoundRate.overRuns(from.result(), method).orElseThrow();
-    double[] after = CpuBoundRate.overRuns(to.result(), method).orElseThrow();
+    double[] before = CpuBoundRate.scores(from.result(), method).orElseThrow();
+    double[] after = CpuBoundRate.scores(to.result(), method).orElseThrow();
     return Optional.of(
         new Estimate(
             method,
@@ -104,7 +104,7 @@ final class SizeEstimates {
 
   /** Counting the serving members needs no CPU time, but only CPU time shows that CPUs limit. */
   private static boolean lacksCpuTime(ScenarioResult runs, CpuTimeMethod method) {
-    return CpuBoundRate.overRuns(runs, method).isEmpty() || !CpuBoundRate.knowsCpuTime(runs);
+    return CpuBoundRate.scores(runs, method).isEmpty() || !CpuBoundRate.knowsCpuTime(runs);
   }
 
   private static Optional<String> obstacle(

@@ -246,35 +246,40 @@ public final class Standings {
     // the same command would do the same work again
     Optional<String> overhead = overhead(results);
     Optional<SaturatedGenerator> saturated =
-        SaturatedGenerator.in(results).filter(any -> overhead.isEmpty());
+        overhead.isEmpty() ? SaturatedGenerator.in(results) : Optional.empty();
+    List<String> sentences = new ArrayList<>();
+    FailedCalls.assertion(results).ifPresent(sentences::add);
+    sentences.addAll(errors.sentences());
+    sentences.add(invalid(tests));
+    if (validEstimate) {
+      sentences.add("The estimate comes from other runs, and is not affected.");
+    }
+    if (overloaded && !kubernetes) {
+      sentences.add(new RateAdvice(last).text());
+    }
+    blocked(results).ifPresent(sentences::add);
+    overhead.ifPresent(sentences::add);
+    String omissions = omissions(results);
+    if (omissions.isEmpty()) {
+      new EarlyStop(last).limitAdvice().ifPresent(sentences::add);
+    } else {
+      sentences.add(omissions);
+    }
+    steal(results).ifPresent(sentences::add);
+    saturated.map(SaturatedGenerator::advice).ifPresent(sentences::add);
+    String reason = String.join(" ", sentences);
+    if (saturated.isPresent()) {
+      return Standing.of(Badge.INVALID, reason, saturated.get().command());
+    }
+    boolean repeatingMayHelp =
+        !errors.haveRemedy()
+            && !kubernetes
+            && (!overloaded || new RateAdvice(last).blamesCompaction())
+            && overhead.isEmpty();
     return Standing.of(
         Badge.INVALID,
-        Stream.of(
-                FailedCalls.assertion(results).stream(),
-                errors.sentences().stream(),
-                Stream.of(invalid(tests)),
-                Stream.of("The estimate comes from other runs, and is not affected.")
-                    .filter(any -> validEstimate),
-                Stream.of(new RateAdvice(last).text()).filter(advice -> overloaded && !kubernetes),
-                blocked(results).stream(),
-                overhead.stream(),
-                Optional.of(omissions(results))
-                    .filter(text -> !text.isEmpty())
-                    .or(new EarlyStop(last)::limitAdvice)
-                    .stream(),
-                steal(results).stream(),
-                saturated.map(SaturatedGenerator::advice).stream())
-            .flatMap(sentences -> sentences)
-            .collect(Collectors.joining(" ")),
-        saturated.isPresent()
-            ? saturated.get().command()
-            : common(results, NextRun::resumeOrRepeat)
-                .filter(
-                    any ->
-                        !errors.haveRemedy()
-                            && !kubernetes
-                            && (!overloaded || new RateAdvice(last).blamesCompaction())
-                            && overhead.isEmpty()));
+        reason,
+        repeatingMayHelp ? common(results, NextRun::resumeOrRepeat) : Optional.empty());
   }
 
   private static Standing nothingMeasured(List<BenchResult> results) {
