@@ -63,7 +63,7 @@ public final class TrialCalls {
 
   /** Only a class or a member that does not link is a conflict; a busy machine causes none. */
   private static Optional<Throwable> conflict(Call call) throws InterruptedException {
-    try (CannedServer server = new CannedServer(false)) {
+    try (CannedServer server = new CannedServer(/* tls= */ false, /* largeResponses= */ false)) {
       String host = InetAddress.getLoopbackAddress().getHostAddress();
       call.send(Endpoint.of(new URI("http", null, host, server.port(), null, null, null)));
       return Optional.empty();

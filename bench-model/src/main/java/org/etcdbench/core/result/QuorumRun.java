@@ -107,7 +107,8 @@ public record QuorumRun(
         || stepMs <= STEP_MARGIN * run.ok().meanNs() / NS_PER_MS;
   }
 
-  private static boolean isLearner(MemberMetrics member) {
+  /** Whether the member's metrics identify it as a learner. */
+  public static boolean isLearner(MemberMetrics member) {
     return member.gauge(EtcdMetric.IS_LEARNER.id()).filter(is -> is.max() > 0).isPresent();
   }
 

@@ -182,23 +182,12 @@ public record CurveChart(
 
   private void draw(Svg svg, Line line, LineStyle style, Scale xs, Scale ys) {
     for (List<Value> segment : line.segments()) {
-      if (segment.size() > 1) {
-        List<Point> points =
-            segment.stream().map(one -> new Point(one.setting(), one.figure())).toList();
-        svg.path(LinePath.of(points, xs, ys))
-            .ink(style.ink())
-            .stroked(1.75)
-            .dashed(style.dash())
-            .end();
-      }
+      List<Point> points =
+          segment.stream().map(one -> new Point(one.setting(), one.figure())).toList();
+      style.drawLine(svg, points, xs, ys);
       for (Value value : segment) {
         double x = xs.at(value.setting());
-        if (value.max() > value.min()) {
-          svg.path(Svg.vertical(x, ys.at(value.min()), ys.at(value.max())))
-              .ink(style.ink())
-              .stroked(1)
-              .end();
-        }
+        style.drawRange(svg, x, value.min(), value.max(), ys);
         svg.path(style.marker().path(x, ys.at(value.figure()), 4))
             .ink(style.ink())
             .endWithTip(line.label() + ": " + text(value));

@@ -19,4 +19,18 @@ record LineStyle(Ink ink, String dash, Marker marker) {
         DASHES.get((index + round) % DASHES.size()),
         Marker.ALL.get((index + 2 * round) % Marker.ALL.size()));
   }
+
+  /** Joins the points, if there are several. */
+  void drawLine(Svg svg, List<Point> points, Scale xs, Scale ys) {
+    if (points.size() > 1) {
+      svg.path(LinePath.of(points, xs, ys)).ink(ink).stroked(1.75).dashed(dash).end();
+    }
+  }
+
+  /** Draws the range of a value as a vertical line at x, unless it is a single point. */
+  void drawRange(Svg svg, double x, double min, double max, Scale ys) {
+    if (max > min) {
+      svg.path(Svg.vertical(x, ys.at(min), ys.at(max))).ink(ink).stroked(1).end();
+    }
+  }
 }

@@ -80,26 +80,12 @@ public record SizeChart(String title, Unit unit, List<Line> lines) implements Ch
   }
 
   private void draw(Svg svg, Line line, LineStyle style, Scale xs, Scale ys) {
-    if (line.values().size() > 1) {
-      svg.path(
-              LinePath.of(
-                  line.values().stream()
-                      .map(value -> new Point(value.sizeMib(), value.median()))
-                      .toList(),
-                  xs,
-                  ys))
-          .ink(style.ink())
-          .stroked(1.75);
-      svg.dashed(style.dash()).end();
-    }
+    List<Point> points =
+        line.values().stream().map(value -> new Point(value.sizeMib(), value.median())).toList();
+    style.drawLine(svg, points, xs, ys);
     for (Value value : line.values()) {
       double x = xs.at(value.sizeMib());
-      if (value.max() > value.min()) {
-        svg.path(Svg.vertical(x, ys.at(value.min()), ys.at(value.max())))
-            .ink(style.ink())
-            .stroked(1)
-            .end();
-      }
+      style.drawRange(svg, x, value.min(), value.max(), ys);
       svg.path(style.marker().path(x, ys.at(value.median()), 4))
           .ink(style.ink())
           .endWithTip(line.label() + ": " + text(value));

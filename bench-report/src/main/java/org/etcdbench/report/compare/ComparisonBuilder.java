@@ -2,11 +2,9 @@ package org.etcdbench.report.compare;
 
 import com.google.common.collect.Sets;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
@@ -98,11 +96,7 @@ final class ComparisonBuilder {
   }
 
   private Iterable<List<Row>> alike() {
-    return rows.stream()
-        .collect(
-            Collectors.groupingBy(
-                row -> keys.otherValues(row.result()), LinkedHashMap::new, Collectors.toList()))
-        .values();
+    return Groups.by(rows, row -> keys.otherValues(row.result())).values();
   }
 
   /** Marks the rows that had a CPU quota, if the group also has lighter loads, which get none. */

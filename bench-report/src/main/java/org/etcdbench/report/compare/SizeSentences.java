@@ -12,6 +12,7 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.RatioEstimate;
 import org.etcdbench.report.util.RatioText;
 import org.etcdbench.report.util.Results;
@@ -136,9 +137,7 @@ public final class SizeSentences {
     String seen =
         Stream.of(one, p99)
             .filter(difference -> difference.estimate().isPresent())
-            .map(
-                difference ->
-                    shortName(difference.metric()) + " " + DifferenceText.of(difference).ratio())
+            .map(difference -> shortName(difference.metric()) + " " + ratioText(difference).ratio())
             .reduce((a, b) -> a + ", " + b)
             .orElse("");
     return seen + " (preliminary)";
@@ -154,7 +153,7 @@ public final class SizeSentences {
     if (estimate.isEmpty()) {
       return "no " + name + " to compare: " + difference.whyNot();
     }
-    RatioText text = DifferenceText.of(difference);
+    RatioText text = ratioText(difference);
     String within = estimate.get().design() == RatioEstimate.Design.WITHIN_RUN ? " within" : "";
     String interval = text.interval(" to ");
     if (interval.isEmpty()) {
@@ -182,5 +181,14 @@ public final class SizeSentences {
                 + " members are invalid ("
                 + result.verdict().label()
                 + ")");
+  }
+
+  /** The ratio, which must have an estimate, with its interval if there is one. */
+  private static RatioText ratioText(Difference difference) {
+    RatioEstimate estimate = difference.estimate().orElseThrow();
+    Interval interval = difference.interval().orElse(null);
+    return interval == null
+        ? new RatioText(estimate.ratio())
+        : new RatioText(estimate.ratio(), interval.low(), interval.high());
   }
 }

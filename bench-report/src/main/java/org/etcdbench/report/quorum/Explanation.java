@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.ScenarioResult;
@@ -36,6 +37,14 @@ import org.etcdbench.report.util.Texts;
  *     or on how members differ between results of the same size
  */
 public record Explanation(List<Size> sizes, List<String> doubts) {
+  /** Advice for a slowdown that the number of members does not explain. */
+  public static final String CHECK_DISKS_AND_DISTANCE =
+      "Check whether the new members have slower disks ("
+          + EtcdMetric.WAL_SYNC
+          + ") or are further away ("
+          + EtcdMetric.PEER_ROUND_TRIP
+          + "), and whether the leader changed.";
+
   /** A slowdown is suspicious if it exceeds the growth in follower count by this factor. */
   private static final double DOUBTFUL_FACTOR = 1.25;
 
@@ -273,7 +282,7 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
             + " to "
             + to
             + " members, which the member count alone cannot explain. "
-            + MemberChecks.DISKS_AND_DISTANCE);
+            + CHECK_DISKS_AND_DISTANCE);
   }
 
   /** The slowdown factor in mean latency, or else in closed-load throughput; NaN if unknown. */

@@ -11,7 +11,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.quorum.MemberChecks;
+import org.etcdbench.report.quorum.Explanation;
 import org.etcdbench.report.summary.ChangePair.Loss;
 import org.etcdbench.report.summary.Sentences.Role;
 import org.etcdbench.report.summary.SizeChanges.Side;
@@ -113,10 +113,9 @@ public final class SizeChangesAnswer {
 
   /** The checks for the subject's cluster; empty unless its writes need another cause. */
   public Optional<String> check() {
-    return Optional.of(MemberChecks.DISKS_AND_DISTANCE)
-        .filter(
-            any ->
-                writes(lead) && focus.stream().anyMatch(row -> row.conclusion().needsOtherCause()));
+    return writes(lead) && focus.stream().anyMatch(row -> row.conclusion().needsOtherCause())
+        ? Optional.of(Explanation.CHECK_DISKS_AND_DISTANCE)
+        : Optional.empty();
   }
 
   private String subjectSentence() {

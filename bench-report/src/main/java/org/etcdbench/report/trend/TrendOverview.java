@@ -60,8 +60,7 @@ final class TrendOverview {
 
   private static BarTable table(String title, String metric, List<Line> lines) {
     List<TrendRow> rows = lines.stream().map(Line::row).toList();
-    String latency =
-        TrendCells.latencyHeading(rows).filter(name -> !name.equals(metric)).orElse("");
+    String latency = latencyHeading(rows).filter(name -> !name.equals(metric)).orElse("");
     List<BarTable.Entry> tests =
         Groups.map(
             lines,
@@ -69,7 +68,7 @@ final class TrendOverview {
             (name, sizes) ->
                 new BarTable.Entry(
                     name, sizes.stream().map(line -> bar(line, !latency.isEmpty())).toList()));
-    return new BarTable(title, TrendCells.membersHeading(rows), metric, latency, true, tests);
+    return new BarTable(title, membersHeading(rows), metric, latency, true, tests);
   }
 
   private static BarTable.Line bar(Line line, boolean withLatency) {
@@ -82,6 +81,26 @@ final class TrendOverview {
         values.length == 0 ? "" : TrendHistory.text(series, level),
         "no usable result",
         line.finding().map(FindingTable::change).orElse(Table.Cell.EMPTY),
-        withLatency ? TrendCells.latencyMs(line.row()).map(Units::time).orElse("") : "");
+        withLatency ? latencyMs(line.row()).map(Units::time).orElse("") : "");
+  }
+
+  /** The heading of the cluster size; empty if no row shows one. */
+  private static String membersHeading(List<TrendRow> rows) {
+    return rows.stream().anyMatch(row -> !row.members().isEmpty()) ? "members" : "";
+  }
+
+  /** The name of the first row's latency metric, without a unit. */
+  private static Optional<String> latencyHeading(List<TrendRow> rows) {
+    return rows.get(0)
+        .latency()
+        .filter(series -> !series.paired())
+        .map(series -> MetricNames.of(series.metric()));
+  }
+
+  /** The latest latency level in milliseconds. */
+  private static Optional<Double> latencyMs(TrendRow row) {
+    return row.latency()
+        .filter(series -> !series.paired())
+        .map(series -> series.latestLevel() / Units.NS_PER_MS);
   }
 }

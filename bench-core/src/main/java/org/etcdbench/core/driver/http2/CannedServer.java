@@ -33,12 +33,11 @@ public final class CannedServer implements AutoCloseable {
   private final EventLoopGroup loop;
   private final int port;
 
-  /** Starts the server on a free port. With TLS, clients must not verify its certificate. */
-  public CannedServer(boolean tls) throws IOException {
-    this(tls, false);
-  }
-
-  /** Starts a server that can also warm up the reading of large responses. */
+  /**
+   * Starts the server on a free port. With TLS, clients must not verify its certificate.
+   *
+   * @param largeResponses whether it can also warm up the reading of large responses
+   */
   public CannedServer(boolean tls, boolean largeResponses) throws IOException {
     Optional<SslContext> context = tls ? Optional.of(tlsContext()) : Optional.empty();
     this.loop = NettyTransport.fastest().loops(1, "canned-server");

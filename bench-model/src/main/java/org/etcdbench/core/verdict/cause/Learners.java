@@ -10,6 +10,7 @@ import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.MetricReading;
+import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.RunResult;
 
 /** Identifies a run's learners, which receive entries but are not part of the quorum. */
@@ -22,20 +23,12 @@ final class Learners {
     this.members = members;
   }
 
-  /** Whether the member's metrics identify it as a learner. */
-  static boolean is(MemberMetrics member) {
-    return member
-        .gauge(EtcdMetric.IS_LEARNER.id())
-        .filter(learner -> learner.max() > 0)
-        .isPresent();
-  }
-
   /** Returns the leader's round trips to voters; empty if the voters cannot be identified. */
   Optional<List<MetricReading.Histogram>> voters(MemberMetrics leader) {
     Set<String> learners = new HashSet<>(run.before().learnerIds());
     learners.addAll(run.after().learnerIds());
     for (MemberMetrics member : members) {
-      if (is(member)) {
+      if (QuorumRun.isLearner(member)) {
         Optional<String> id = id(member.member());
         if (id.isEmpty()) {
           return Optional.empty();

@@ -101,7 +101,7 @@ final class RunIndicators {
           Indicator.QUORUM_FSYNC_MEAN_MS,
           completesQuorum(
               followers.stream()
-                  .filter(follower -> !Learners.is(follower))
+                  .filter(follower -> !QuorumRun.isLearner(follower))
                   .map(RunIndicators::fsyncMeanMs)
                   .toList()));
     }
