@@ -95,6 +95,8 @@ class ProblemsTest {
           key-size: 0                   | 11 | key-size must be 1..32768, got: 0
           key-size: 1XB                 | 11 | key-size must be a number of bytes like 256, 64KiB or 1MiB, got: '1XB'
           value-size: 2MiB              | 13 | value-size must be 0..1500000, got: 2097152
+          limit: 0                      | 8  | limit must be >= 1, got: 0
+          forks: 0                      | 8  | forks must be 1..1000, got: 0
           key-space: 0                  | 12 | key-space must be >= 1, got: 0
           key-size: 2                   | 11 | key-space 10000 does not fit in key-size 2, which allows at most 3844 keys
           key-order: random             | 12 | key-order must be sequential, uniform, zipfian, latest or hot, got: 'random'

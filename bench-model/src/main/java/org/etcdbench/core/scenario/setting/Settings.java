@@ -101,10 +101,6 @@ public final class Settings {
               Values::serverCount,
               String::valueOf)
           .or(PerMemberServers.VALUE);
-  private static final ValueType<Integer> RUN_COUNT =
-      count(1, MAX_RUNS)
-          .parsedBy(Values::count)
-          .checkedBy(v -> Require.inRange("runs", v, 1, MAX_RUNS));
   private static final ValueType<Duration> DELAY =
       DURATION.parsedBy(Values.named(PeerDelay::parseTime)).formattedBy(PeerDelay::formatTime);
   private static final ValueType<MemberDelays.Entry> MEMBER_DELAY =
@@ -532,7 +528,7 @@ public final class Settings {
           .fileOnly();
 
   public static final Setting<Integer> RUNS =
-      ofProfile("runs", RUN_COUNT)
+      ofProfile("runs", count(1, MAX_RUNS))
           .describedAs(
               "Number of repetitions of each test, {range}. Use at least 5 for results that you base decisions on. Cannot be combined with `forks`.")
           .byDefault(5)
@@ -548,7 +544,7 @@ public final class Settings {
           .ignoredBy(CAPACITY, EVENTS, OBSERVATION);
 
   public static final Setting<Integer> FORKS =
-      ofProfile("forks", RUN_COUNT)
+      ofProfile("forks", count(1, MAX_RUNS))
           .describedAs(
               "Number of repetitions, {range}, as an alternative to `runs`. Each repetition runs in its own newly warmed-up process, as in JMH. Use it to compare drivers or the CPU time per request. `--driver lean,jetcd` forks automatically unless the command line sets `runs`. Example: `forks: 5`.")
           .excludes("runs", "max-time", "size-runs")

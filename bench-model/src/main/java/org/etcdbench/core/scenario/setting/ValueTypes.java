@@ -37,8 +37,7 @@ final class ValueTypes {
   static final ValueType<Consistency> READ_CONSISTENCY =
       oneOf(Consistency.class, Consistency::label);
   static final ValueType<KeyOrder> ORDER = oneOf(KeyOrder.class, KeyOrder::label);
-  static final ValueType<Integer> LIST_LIMIT =
-      atLeast(1).parsedBy(Values::count).checkedBy(ValueSize.NONE::checkList);
+  static final ValueType<Integer> LIST_LIMIT = atLeast(1).checkedBy(ValueSize.NONE::checkList);
   static final ValueType<Integer> KEY_BYTES =
       Syntax.SIZE
           .parsedBy(Values::bytes)
