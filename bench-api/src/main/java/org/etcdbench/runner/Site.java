@@ -42,7 +42,7 @@ public sealed interface Site {
     return plan;
   }
 
-  /** What to announce before members are started; empty if that needs no consent. */
+  /** The announcement before members are started; empty if that needs no consent. */
   default List<String> notice(Plan plan, Duration expected) {
     return List.of();
   }

@@ -59,7 +59,7 @@ public record ProfileOverride(String key, List<String> values, String source) {
     return override;
   }
 
-  /** What is wrong with the form of an argument, in words that follow the name of its option. */
+  /** An argument's syntax error, in words that follow the name of its option; empty if none. */
   public static Optional<String> malformed(String argument) {
     int equals = argument.indexOf('=');
     return equals < 0 || argument.substring(0, equals).isBlank()

@@ -12,7 +12,7 @@ import org.etcdbench.core.scenario.setting.Setting;
 import org.etcdbench.core.scenario.setting.Setting.Scope;
 import org.etcdbench.core.scenario.setting.Settings;
 
-/** What the schema and the manual's page of profile keys have in common. */
+/** The descriptions that the schema and the manual's page of profile keys share. */
 final class SettingDocs {
   private static final String LIST = " Accepts a list.";
 

@@ -3,7 +3,7 @@ package org.etcdbench.report.format;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.summary.Targets;
 
-/** What a result means to a script. Each value has an exit code. */
+/** The outcome of a result for a script. Each value has an exit code. */
 public enum Outcome {
   PASSED,
   /** A target was missed, or a write or lease was lost. */

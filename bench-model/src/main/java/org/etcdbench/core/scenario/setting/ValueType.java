@@ -20,7 +20,7 @@ public record ValueType<T>(
     ValueParser<T> parser,
     Function<T, String> format) {
 
-  /** What an editor checks. The parser can be stricter. */
+  /** The form that an editor checks. The parser can be stricter. */
   public enum Syntax {
     KEYWORD,
     FLAG,
@@ -41,7 +41,7 @@ public record ValueType<T>(
     }
   }
 
-  /** Keeps what an editor checks. The parser, or the reader of its map, must enforce that. */
+  /** Keeps the syntax and the range. The parser, or the reader of its map, must enforce that. */
   <R> ValueType<R> parsedBy(ValueParser<R> other) {
     return new ValueType<>(syntax, range, keywords, other, String::valueOf);
   }
