@@ -44,7 +44,7 @@ public record ResultSummary(
     return of(result, true);
   }
 
-  /** Like {@link #of(BenchResult)}. Without service times, it decodes half as many histograms. */
+  /** Like {@link #of(BenchResult)}. Without service times and start delays, it is faster. */
   public static ResultSummary of(BenchResult result, boolean withService) {
     List<ScenarioResult> rows =
         result.scenarios().stream().filter(row -> row.importedRow().isEmpty()).toList();

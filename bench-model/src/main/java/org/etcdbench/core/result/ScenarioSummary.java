@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param requests measured requests, including errors
  * @param latency response time of successful requests
  * @param service their service time; null in older results, and if it was not asked for
+ * @param startDelay their start delay; null if it was not recorded, or not asked for
  * @param memberCosts the means over the runs; null if no cost is known
  */
 public record ScenarioSummary(
@@ -21,6 +22,7 @@ public record ScenarioSummary(
     long errors,
     LatencySummary latency,
     @Nullable LatencySummary service,
+    @Nullable LatencySummary startDelay,
     Verdict verdict,
     @Nullable MemberCosts memberCosts) {
 
@@ -51,6 +53,7 @@ public record ScenarioSummary(
         withService
             ? LatencySummary.of(row.okOutcomes().map(OutcomeResult::service).toList())
             : null,
+        withService ? row.okStartDelay().map(LatencySummary::of).orElse(null) : null,
         row.verdict(),
         MemberCosts.of(row));
   }

@@ -94,6 +94,7 @@ public final class Nights {
         0,
         latency,
         latency,
+        null,
         new Verdict(List.of(findings)),
         null);
   }

@@ -89,6 +89,7 @@ class TrendCostsTest {
               0,
               row.latency(),
               null,
+              null,
               row.verdict(),
               MemberCosts.from(name -> figures.getOrDefault(name, Double.NaN))));
     }

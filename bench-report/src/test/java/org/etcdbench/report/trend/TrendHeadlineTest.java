@@ -82,7 +82,7 @@ class TrendHeadlineTest {
     LatencySummary latency =
         new LatencySummary(count, count * medianNs, tailNs, medianNs, medianNs, tailNs, tailNs);
     return new ScenarioSummary(
-        FIXED_RATE, figures[0], count, 0, latency, latency, new Verdict(List.of()), null);
+        FIXED_RATE, figures[0], count, 0, latency, latency, null, new Verdict(List.of()), null);
   }
 
   private static JsonNode json(Trend trend) throws IOException {

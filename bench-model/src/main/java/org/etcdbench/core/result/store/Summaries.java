@@ -43,7 +43,7 @@ public final class Summaries {
   public static final String FILE = "summary.cache";
 
   /** The cache format version. Increment it when a summary gains a field. */
-  private static final int VERSION = 10;
+  private static final int VERSION = 11;
 
   private static final int LATENCY_BYTES = 7 * Long.BYTES;
 
@@ -73,7 +73,7 @@ public final class Summaries {
 
   private final boolean allTimes;
 
-  /** Creates a loader for response times and service times. */
+  /** Creates a loader for response times, service times and start delays. */
   public Summaries() {
     this(true);
   }
@@ -223,6 +223,7 @@ public final class Summaries {
     out.writeLong(row.errors());
     putLatency(out, row.latency());
     putLatency(out, row.service());
+    putLatency(out, row.startDelay());
     putCosts(out, row.memberCosts());
   }
 
@@ -293,6 +294,7 @@ public final class Summaries {
         in.getLong(),
         in.getLong(),
         Objects.requireNonNull(latency(in, true)),
+        latency(in, allTimes),
         latency(in, allTimes),
         verdict,
         in.get() == 0 ? null : MemberCosts.from(name -> in.getDouble()));

@@ -89,6 +89,7 @@ class ResultSummaryTest {
             service ->
                 assertThat(service.percentile99Ns())
                     .isEqualTo(Double.valueOf(whole.okService().percentileNs(99))));
+    assertThat(summary.startDelay() != null).isEqualTo(whole.okStartDelay().isPresent());
   }
 
   @ParameterizedTest

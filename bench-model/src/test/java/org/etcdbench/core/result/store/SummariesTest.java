@@ -84,7 +84,7 @@ class SummariesTest {
     ResultSummary slim = Summaries.ofResponseTimes().load(directory);
     assertThat(slim)
         .usingRecursiveComparison()
-        .ignoringFields("scenarios.service")
+        .ignoringFields("scenarios.service", "scenarios.startDelay")
         .withEqualsForType(MemberCosts::equals, MemberCosts.class)
         .isEqualTo(first);
     assertThat(slim.scenarios()).allMatch(row -> row.recordedService().isEmpty());
