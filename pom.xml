@@ -375,9 +375,10 @@
           <version>3.21.0</version>
         </plugin>
         <plugin>
+          <!-- leaves unchanged files alone; a rewritten template would recompile most modules -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
