@@ -102,11 +102,8 @@ final class Cli {
   private int execute(ParseResult parsed, Runnable requireCleanup) {
     CommandSpec root = parsed.commandSpec();
     CommandLine commandLine = root.commandLine();
-    if (Verbosity.quiet(root)) {
-      if (Verbosity.verbose(root)) {
-        throw new ParameterException(commandLine, "-q and -v are mutually exclusive");
-      }
-      commandLine.setErr(Verbosity.quieted(err));
+    if (Verbosity.quiet(root) && Verbosity.verbose(root)) {
+      throw new ParameterException(commandLine, "-q and -v are mutually exclusive");
     }
     commandLine.setOut(help);
     Integer helped = CommandLine.executeHelpRequest(parsed);

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.TypedCommand;
 import org.etcdbench.cli.console.UsageException;
@@ -158,10 +159,9 @@ final class WorkersCommand implements Runnable {
     if (image != null) {
       return image;
     }
-    spec.commandLine()
-        .getErr()
-        .println(
-            "# WARNING: without --image, the Job uses 'etcd-bench'. Nodes that do not have that image will look for it on Docker Hub, where this project publishes none. Push the image to your registry and set --image.");
+    Messages.of(spec)
+        .warning(
+            "without --image, the Job uses 'etcd-bench'. Nodes that do not have that image will look for it on Docker Hub, where this project publishes none. Push the image to your registry and set --image.");
     return "etcd-bench";
   }
 

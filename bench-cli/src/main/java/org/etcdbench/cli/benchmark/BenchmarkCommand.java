@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.Invocations;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.cli.console.OptionValues;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
-import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.help.Usage.Exit;
 import org.etcdbench.cli.options.EtcdOptions;
@@ -193,7 +193,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
     Translation translation =
         table ? Translator.ofTable(arguments, setup) : Translator.of(arguments, setup);
     if (printProfile) {
-      translation.notes().forEach(this::note);
+      translation.notes().forEach(Messages.of(spec)::notice);
       spec.commandLine().getOut().print(translation.profile());
       return ExitCode.OK;
     }
@@ -210,9 +210,11 @@ public final class BenchmarkCommand implements Callable<Integer> {
             false,
             flags.recordedIn(Invocations.of(spec), arguments.subcommand()));
     session.announce(runner);
-    translation.notes().forEach(this::note);
+    translation.notes().forEach(Messages.of(spec)::notice);
     if (subcommand == Subcommand.RANGE && existing.concernsWrittenKeys()) {
-      note("WARNING: --keep and --remove-leftovers have no effect, because range writes nothing");
+      session
+          .messages()
+          .warning("--keep and --remove-leftovers have no effect, because range writes nothing");
     }
     if (dryRun) {
       DryRun.print(
@@ -234,10 +236,6 @@ public final class BenchmarkCommand implements Callable<Integer> {
       return BenchmarkRun.Output.COMPARISON;
     }
     return table ? BenchmarkRun.Output.TABLE : BenchmarkRun.Output.ORIGINAL;
-  }
-
-  private void note(String line) {
-    Verbosity.always(spec.commandLine().getErr()).println("# " + line);
   }
 
   private Setup setup() {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.cli.console.ResultPlaces;
 import org.etcdbench.cli.console.Screen;
 import org.etcdbench.cli.console.SummaryOutput;
@@ -93,14 +94,14 @@ final class BenchmarkRun {
           out.print(text);
           out.flush();
         },
-        warning -> session.say("WARNING: " + warning));
+        session.messages()::warning);
   }
 
   private void print(RunSession session, RunOutcome outcome, boolean keep) {
     BenchResult result = outcome.result();
     Screen screen = session.surroundings().screen();
     PrintWriter out = session.command().commandLine().getOut();
-    PrintWriter err = Verbosity.always(session.err());
+    Messages messages = session.messages();
     Conclusion conclusion = new Conclusion(result, keep, screen.program());
     if (output == Output.COMPARISON) {
       Summary summary = ReportContext.of(result).summary();
@@ -109,9 +110,9 @@ final class BenchmarkRun {
           .directory()
           .ifPresent(saved -> new ResultPlaces(screen, out).print(saved, summary.notes()));
       out.flush();
-      conclusion.facts().forEach(text -> err.println("# " + text));
-      conclusion.warnings(summary).forEach(text -> err.println("# " + text));
-      savedTable(outcome).ifPresent(file -> err.println("# Table: " + file));
+      conclusion.facts().forEach(messages::notice);
+      conclusion.warnings(summary).forEach(messages::notice);
+      savedTable(outcome).ifPresent(file -> messages.notice("Table: " + file));
       return;
     }
     if (output == Output.JSON) {
@@ -120,15 +121,15 @@ final class BenchmarkRun {
       CommandOutput.print(session.command(), to -> ReportFormats.TABLE.write(result, to));
     }
     out.flush();
-    conclusion.lines().forEach(text -> err.println("# " + text));
-    outcome.directory().ifPresent(saved -> err.println("# Result: " + saved));
-    savedTable(outcome).ifPresent(file -> err.println("# Table: " + file));
+    conclusion.lines().forEach(messages::notice);
+    outcome.directory().ifPresent(saved -> messages.notice("Result: " + saved));
+    savedTable(outcome).ifPresent(file -> messages.notice("Table: " + file));
     if (perfdash && !result.valid()) {
-      err.println("# WARNING: No perfdash file was written, because the result is not valid");
+      messages.warning("No perfdash file was written, because the result is not valid");
     } else if (perfdash) {
       new PerfdashFiles(subcommand, session.surroundings().environment())
           .write(result)
-          .forEach(file -> err.println("# Perfdash: " + file));
+          .forEach(file -> messages.notice("Perfdash: " + file));
     }
   }
 

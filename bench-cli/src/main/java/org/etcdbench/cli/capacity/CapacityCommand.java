@@ -178,7 +178,7 @@ public final class CapacityCommand implements Callable<Integer> {
   }
 
   private CommandListener listener(RunSession session, RunPreview preview) {
-    CapacityProgress log = new CapacityProgress(session.err());
+    CapacityProgress log = new CapacityProgress(session.messages());
     Optional<LiveStatus> status = session.liveStatus();
     if (status.isEmpty()) {
       return new CommandListener(session, status, List.of(log), log, new DisturbListener() {});

@@ -1,9 +1,8 @@
 package org.etcdbench.cli.capacity;
 
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Locale;
-import org.etcdbench.cli.console.Verbosity;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.core.capacity.Bounds;
 import org.etcdbench.core.capacity.CapacityListener;
 import org.etcdbench.core.capacity.Proposal;
@@ -16,25 +15,20 @@ import org.etcdbench.report.capacity.CapacityWords;
 
 /** Prints each trial with its reason and outcome. */
 final class CapacityProgress implements CapacityListener, RunListener {
-  private final PrintWriter err;
+  private final Messages messages;
 
-  CapacityProgress(PrintWriter err) {
-    this.err = err;
-  }
-
-  private void say(String line) {
-    err.println("# " + line);
-    err.flush();
+  CapacityProgress(Messages messages) {
+    this.messages = messages;
   }
 
   @Override
   public void generatorWarmup(Duration duration) {
-    say("Warming up the load generator");
+    messages.progress("Warming up the load generator");
   }
 
   @Override
   public void searchStarted(Scenario scenario, int position, int total) {
-    say(
+    messages.progress(
         String.format(
             Locale.ROOT,
             "Search %d of %d: %s, %s to %s",
@@ -47,13 +41,14 @@ final class CapacityProgress implements CapacityListener, RunListener {
 
   @Override
   public void trialStarted(Proposal trial, Bounds soFar) {
-    say("Trying " + Units.number(trial.perSec()) + "/s " + CapacityWords.reason(trial.reason()));
+    messages.progress(
+        "Trying " + Units.number(trial.perSec()) + "/s " + CapacityWords.reason(trial.reason()));
   }
 
   @Override
   public void trialEnded(CapacityTrial trial) {
     String operation = trial.only().map(only -> only.label() + " ").orElse("");
-    say(
+    messages.progress(
         "  "
             + CapacityWords.verdict(trial)
             + String.format(Locale.ROOT, " after %.0f s", trial.seconds())
@@ -66,23 +61,23 @@ final class CapacityProgress implements CapacityListener, RunListener {
 
   @Override
   public void recovering() {
-    say("  overloaded; waiting for the cluster to recover");
+    messages.progress("  overloaded; waiting for the cluster to recover");
   }
 
   @Override
   public void searchEnded(CapacityResult result) {
     if (result.end() != CapacityResult.End.COMPLETE && !result.why().isEmpty()) {
-      say("Search ended: " + result.why());
+      messages.progress("Search ended: " + result.why());
     }
   }
 
   @Override
   public void otherClients(String waited) {
-    say("Other clients: " + waited);
+    messages.progress("Other clients: " + waited);
   }
 
   @Override
   public void aftermath(String sentence) {
-    Verbosity.always(err).println("# " + sentence);
+    messages.notice(sentence);
   }
 }

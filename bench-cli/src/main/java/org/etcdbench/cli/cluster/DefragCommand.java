@@ -95,9 +95,9 @@ public final class DefragCommand extends MemberCommand {
     }
     for (MemberEntry voter : voters) {
       if (strict.missing(voter).isPresent()) {
-        err()
-            .println(
-                "# WARNING: the health of member "
+        messages()
+            .warning(
+                "the health of member "
                     + voter.id()
                     + " is unknown; if it is down, defragmenting another member may interrupt writes");
       }
@@ -108,15 +108,14 @@ public final class DefragCommand extends MemberCommand {
   private final class DefragProgress implements DefragListener {
     @Override
     public void begins(String endpoint, boolean leader, long sizeBytes) {
-      err().println("# defragmenting " + endpoint + (leader ? " (leader)" : " (not the leader)"));
-      err().flush();
+      messages()
+          .progress("defragmenting " + endpoint + (leader ? " (leader)" : " (not the leader)"));
     }
 
     @Override
     public void ended(DefragStep step) {
       boolean done = step.outcome() == DefragStep.Outcome.DONE;
-      err().println("# " + step.endpoint() + (done ? " is done" : " failed: " + step.error()));
-      err().flush();
+      messages().progress(step.endpoint() + (done ? " is done" : " failed: " + step.error()));
     }
   }
 }

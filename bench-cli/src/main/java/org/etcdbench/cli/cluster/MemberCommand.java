@@ -1,6 +1,5 @@
 package org.etcdbench.cli.cluster;
 
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cluster.ClusterException;
@@ -96,9 +96,7 @@ abstract class MemberCommand implements Callable<Integer> {
     // reject an invalid format before contacting the cluster
     output.format();
     Target target =
-        readOnly()
-            ? members.namedOrDefault(surroundings, err())
-            : members.named(false, surroundings, err());
+        readOnly() ? members.namedOrDefault(surroundings) : members.named(false, surroundings);
     Outcome outcome = ask(target);
     output.print(outcome.listing(), spec);
     printNotes(outcome);
@@ -116,7 +114,7 @@ abstract class MemberCommand implements Callable<Integer> {
             outcome.problems().stream()
                 .map(one -> String.join(" ", one.sentences()) + " " + one.advice()),
             outcome.caveats().stream())
-        .forEach(text -> err().println("# WARNING: " + printable(text)));
+        .forEach(text -> messages().warning(printable(text)));
   }
 
   private Outcome ask(Target target) throws ClusterException, InterruptedException {
@@ -134,7 +132,7 @@ abstract class MemberCommand implements Callable<Integer> {
     return surroundings;
   }
 
-  final PrintWriter err() {
-    return spec.commandLine().getErr();
+  final Messages messages() {
+    return Messages.of(spec);
   }
 }

@@ -1,11 +1,10 @@
 package org.etcdbench.cli.cluster;
 
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.etcdbench.cli.console.Invocations;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.options.EtcdctlVariables;
@@ -42,11 +41,10 @@ public final class MemberOptions {
    * Resolves the members to ask for their state, with etcd's default address as the last resort.
    * Reports skipped members on stderr.
    */
-  Target namedOrDefault(Surroundings surroundings, PrintWriter err)
-      throws ClusterException, InterruptedException {
-    Consumer<String> progress = sentence -> err.println("# " + sentence);
-    Optional<Target> found = options.find(endpoints, true, surroundings, progress);
-    return found.isPresent() ? found.get() : options.at(DEFAULT_ENDPOINT, surroundings, progress);
+  Target namedOrDefault(Surroundings surroundings) throws ClusterException, InterruptedException {
+    Messages messages = Messages.of(command);
+    Optional<Target> found = options.find(endpoints, true, surroundings, messages);
+    return found.isPresent() ? found.get() : options.at(DEFAULT_ENDPOINT, surroundings, messages);
   }
 
   /**
@@ -55,10 +53,10 @@ public final class MemberOptions {
    *
    * @throws UsageException if no cluster is named
    */
-  public Target named(boolean readOnly, Surroundings surroundings, PrintWriter err)
+  public Target named(boolean readOnly, Surroundings surroundings)
       throws ClusterException, InterruptedException {
     return options
-        .find(endpoints, readOnly, surroundings, sentence -> err.println("# " + sentence))
+        .find(endpoints, readOnly, surroundings, Messages.of(command))
         .orElseThrow(() -> unnamed(surroundings));
   }
 

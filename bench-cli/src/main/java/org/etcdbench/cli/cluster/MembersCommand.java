@@ -35,9 +35,8 @@ public final class MembersCommand extends MemberCommand {
   Outcome ask(Operator operator, Target target) throws ClusterException, InterruptedException {
     List<MemberEntry> listed = operator.members();
     if (listed.stream().anyMatch(MemberEntry::proxy)) {
-      err()
-          .println(
-              "# WARNING: the endpoint is an etcd grpc-proxy, which lists proxies instead of members");
+      messages()
+          .warning("the endpoint is an etcd grpc-proxy, which lists proxies instead of members");
     }
     return Outcome.of(OperatorTables.members(listed), true);
   }

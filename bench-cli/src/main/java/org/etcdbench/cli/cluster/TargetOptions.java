@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.options.AccessOptions;
 import org.etcdbench.cli.options.ClientUrls;
@@ -37,22 +37,19 @@ public final class TargetOptions {
    * ETCDCTL_ENDPOINTS}.
    *
    * @param readOnly false if the command changes or loads the cluster; the variable is then ignored
-   * @param progress receives notices, such as skipped members
+   * @param messages receives notices, such as skipped members
    */
   public Optional<Target> find(
-      List<String> endpoints,
-      boolean readOnly,
-      Surroundings surroundings,
-      Consumer<String> progress)
+      List<String> endpoints, boolean readOnly, Surroundings surroundings, Messages messages)
       throws ClusterException, InterruptedException {
     Optional<Target> found = Target.find(endpoints, name, access, surroundings);
     List<String> ofEtcdctl = new EtcdctlVariables(surroundings.environment()).endpoints();
     if (endpoints.isEmpty() && name == null && !ofEtcdctl.isEmpty()) {
       if (found.isEmpty() && readOnly) {
-        found = Optional.of(ofEtcdctl(ofEtcdctl, surroundings, progress));
+        found = Optional.of(ofEtcdctl(ofEtcdctl, surroundings, messages));
       } else {
-        progress.accept(
-            "WARNING: ETCDCTL_ENDPOINTS is ignored, because "
+        messages.warning(
+            "ETCDCTL_ENDPOINTS is ignored, because "
                 + (found.isPresent()
                     ? "'cluster up' started a cluster"
                     : "this command changes or loads a cluster")
@@ -60,30 +57,29 @@ public final class TargetOptions {
                 + EtcdctlVariables.AS_OPTION);
       }
     }
-    return found.isPresent() ? Optional.of(whole(found.get(), progress)) : found;
+    return found.isPresent() ? Optional.of(whole(found.get(), messages)) : found;
   }
 
-  private Target ofEtcdctl(
-      List<String> endpoints, Surroundings surroundings, Consumer<String> progress) {
+  private Target ofEtcdctl(List<String> endpoints, Surroundings surroundings, Messages messages) {
     for (String endpoint : endpoints) {
       ClientUrls.parse(EtcdctlVariables.ENDPOINTS, endpoint, false);
     }
-    progress.accept("Using " + EtcdctlVariables.ENDPOINTS + "=" + String.join(",", endpoints));
+    messages.progress("Using " + EtcdctlVariables.ENDPOINTS + "=" + String.join(",", endpoints));
     return Target.given(endpoints, access, surroundings);
   }
 
   /** Targets the fallback address, and announces that choice. */
-  Target at(String address, Surroundings surroundings, Consumer<String> progress)
+  Target at(String address, Surroundings surroundings, Messages messages)
       throws ClusterException, InterruptedException {
     URI url = access.urls(List.of(address), surroundings).get(0);
-    progress.accept("no cluster was started with 'cluster up'; using " + url);
-    return whole(Target.given(List.of(address), access, surroundings), progress);
+    messages.progress("no cluster was started with 'cluster up'; using " + url);
+    return whole(Target.given(List.of(address), access, surroundings), messages);
   }
 
-  private Target whole(Target named, Consumer<String> progress)
+  private Target whole(Target named, Messages messages)
       throws ClusterException, InterruptedException {
     Target target = clusterMembers ? named.ofAllMembers() : named;
-    target.leftOut().forEach(progress);
+    target.leftOut().forEach(messages::progress);
     return target;
   }
 

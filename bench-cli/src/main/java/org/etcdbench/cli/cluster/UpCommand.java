@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
-import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.FailedException;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.help.Usage;
@@ -156,8 +156,8 @@ public final class UpCommand implements Callable<Integer> {
       OtherEtcdCheck.require(surroundings.environment());
     }
     LocalEtcd local = etcdOptions.local();
-    EtcdBinary etcd = local.find("", surroundings.environment(), this::progress);
-    progress("starting " + members + " members");
+    EtcdBinary etcd = local.find("", surroundings.environment(), Messages.of(spec)::progress);
+    Messages.of(spec).progress("starting " + members + " members");
     StandingCluster cluster =
         clusters.up(
             name,
@@ -171,7 +171,8 @@ public final class UpCommand implements Callable<Integer> {
   }
 
   private int upOnHosts(StandingClusters clusters) throws ClusterException, InterruptedException {
-    SshSettings all = hosts.settings(HostSetup.Order.FIXED, etcdOptions.workDir(), this::warn);
+    SshSettings all =
+        hosts.settings(HostSetup.Order.FIXED, etcdOptions.workDir(), Messages.of(spec)::warning);
     if (members > all.hosts().size()) {
       throw new UsageException(
           members
@@ -184,9 +185,11 @@ public final class UpCommand implements Callable<Integer> {
     }
     Map<String, String> environment = surroundings.environment();
     LocalEtcd local = etcdOptions.local();
-    EtcdBinary etcd = local.find("", environment, this::progress);
+    Messages messages = Messages.of(spec);
+    EtcdBinary etcd = local.find("", environment, messages::progress);
     SshClusters.Context context =
-        new SshClusters.Context(environment, surroundings.time(), this::progress, this::warn);
+        new SshClusters.Context(
+            environment, surroundings.time(), messages::progress, messages::warning);
     try (StandingHosts starter =
         new StandingHosts(all.first(members), etcd, local.chosenByPath(environment), context)) {
       // --work-dir names a directory on the hosts
@@ -220,17 +223,9 @@ public final class UpCommand implements Callable<Integer> {
         Map.of());
   }
 
-  private void warn(String line) {
-    progress("WARNING: " + line);
-  }
-
   /** The path is a placeholder, because the cluster's directory does not exist yet. */
   private @Nullable LocalSecurity security(boolean withTls) {
     return withTls || auth ? new LocalSecurity(withTls, auth, Path.of("access")) : null;
-  }
-
-  private void progress(String line) {
-    CommandOutput.progress(spec, line);
   }
 
   private int printConnectionInfo(StandingCluster cluster)
@@ -318,7 +313,8 @@ public final class UpCommand implements Callable<Integer> {
     } finally {
       stopRequested |= clusters.find(name).isEmpty() || clusters.down(name).isEmpty();
     }
-    progress(stopRequested ? "cluster " + name + " stopped" : "all members have exited");
+    Messages.of(spec)
+        .progress(stopRequested ? "cluster " + name + " stopped" : "all members have exited");
     return stopRequested ? ExitCode.OK : ExitCode.FAILED;
   }
 }

@@ -1,13 +1,12 @@
 package org.etcdbench.cli.console;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.Optional;
 import org.etcdbench.report.doc.Document;
 import org.etcdbench.report.write.HtmlWriter;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Prints a command's results and progress. */
+/** Prints a command's results, and selects its display. */
 public final class CommandOutput {
   private CommandOutput() {}
 
@@ -37,12 +36,5 @@ public final class CommandOutput {
   public static Optional<LiveDisplay> display(CommandSpec command, Screen screen) {
     return Optional.ofNullable(screen.display())
         .filter(any -> !Verbosity.quiet(command) && !Verbosity.verbose(command));
-  }
-
-  /** Prints a line of progress to stderr and flushes it. */
-  public static void progress(CommandSpec command, String line) {
-    PrintWriter err = command.commandLine().getErr();
-    err.println("# " + line);
-    err.flush();
   }
 }

@@ -89,8 +89,8 @@ public record InputFiles(List<Path> paths) {
         }
         if (file.equals(STDIN)) {
           if (screen.live() != null) {
-            CommandOutput.progress(
-                command, "Reading standard input. If you paste lines, end them with Ctrl-D.");
+            Messages.of(command)
+                .progress("Reading standard input. If you paste lines, end them with Ctrl-D.");
           }
           reader.read("stdin", System.in);
           continue;

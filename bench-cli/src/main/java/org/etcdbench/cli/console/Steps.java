@@ -35,7 +35,7 @@ public final class Steps implements AutoCloseable {
       String text = RowWords.uncapitalized(step);
       display.get().show(() -> List.of(Units.clock(elapsed()) + " elapsed: " + text));
     } else {
-      CommandOutput.progress(command, step);
+      Messages.of(command).progress(step);
     }
   }
 

@@ -1,14 +1,12 @@
 package org.etcdbench.cli.console;
 
-import java.io.PrintWriter;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-/** The {@code -q} and {@code -v} options. Progress lines on stderr start with {@code #}. */
+/** The {@code -q} and {@code -v} options. */
 public final class Verbosity {
   private static final String QUIET = "--quiet";
   private static final String VERBOSE = "--verbose";
@@ -43,32 +41,5 @@ public final class Verbosity {
             Objects::nonNull,
             ParseResult::subcommand)
         .anyMatch(parsed -> parsed.hasMatchedOption(option));
-  }
-
-  /** Wraps stderr to suppress progress lines. */
-  public static PrintWriter quieted(PrintWriter err) {
-    return new Quiet(err);
-  }
-
-  /** Bypasses {@code --quiet}, for notices about actions on an existing cluster. */
-  public static PrintWriter always(PrintWriter err) {
-    return err instanceof Quiet quiet ? quiet.err : err;
-  }
-
-  private static final class Quiet extends PrintWriter {
-    private static final Pattern PROGRESS = Pattern.compile("# (?!WARNING|INVALID)");
-    private final PrintWriter err;
-
-    Quiet(PrintWriter err) {
-      super(err, true);
-      this.err = err;
-    }
-
-    @Override
-    public void println(String line) {
-      if (!PROGRESS.matcher(line).lookingAt()) {
-        super.println(line);
-      }
-    }
   }
 }

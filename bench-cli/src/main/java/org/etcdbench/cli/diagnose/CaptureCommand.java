@@ -1,6 +1,5 @@
 package org.etcdbench.cli.diagnose;
 
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -9,6 +8,7 @@ import org.etcdbench.cli.cluster.MemberOptions;
 import org.etcdbench.cli.cluster.Target;
 import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.cli.console.OptionValues;
 import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.Steps;
@@ -114,11 +114,10 @@ public final class CaptureCommand implements Callable<Integer> {
             Options.read(TIME, this::length),
             Options.read("--max-bytes", () -> bytes(maxBytes)),
             observe::targets);
-    PrintWriter err = spec.commandLine().getErr();
-    Target target = members.named(true, surroundings, err);
+    Target target = members.named(true, surroundings);
     Captured captured = capture(target, settings);
     if (file != null || captured.profile().isEmpty()) {
-      captured.summary().forEach(this::progress);
+      captured.summary().forEach(Messages.of(spec)::progress);
     }
     if (json.asked()) {
       JsonOption.print(
@@ -174,12 +173,13 @@ public final class CaptureCommand implements Callable<Integer> {
     files.replace(OUT, file, OutputKind.CAPTURED_PROFILE, out -> out.append(profile));
     int code = files.code(ExitCode.OK);
     if (code == ExitCode.OK) {
-      progress(
-          "profile written to "
-              + file
-              + "; preview it with: etcd-bench run "
-              + ShellWords.quoted(file.toString())
-              + " --dry-run");
+      Messages.of(spec)
+          .progress(
+              "profile written to "
+                  + file
+                  + "; preview it with: etcd-bench run "
+                  + ShellWords.quoted(file.toString())
+                  + " --dry-run");
     } else {
       print(OutputKind.CAPTURED_PROFILE.toSave(profile));
     }
@@ -188,8 +188,9 @@ public final class CaptureCommand implements Callable<Integer> {
 
   private int noLoad(Captured captured) {
     captured.keys().forEach(line -> print(line + "\n"));
-    progress(
-        "no load was observed, so no profile was written; capture for longer or at a busier time");
+    Messages.of(spec)
+        .progress(
+            "no load was observed, so no profile was written; capture for longer or at a busier time");
     return ExitCode.FAILED;
   }
 
@@ -199,9 +200,5 @@ public final class CaptureCommand implements Callable<Integer> {
     }
     spec.commandLine().getOut().print(text);
     spec.commandLine().getOut().flush();
-  }
-
-  private void progress(String what) {
-    CommandOutput.progress(spec, what);
   }
 }

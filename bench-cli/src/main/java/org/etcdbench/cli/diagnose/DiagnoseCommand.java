@@ -21,6 +21,7 @@ import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.InputFiles;
 import org.etcdbench.cli.console.Invocations;
 import org.etcdbench.cli.console.LiveDisplay;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.Steps;
 import org.etcdbench.cli.console.SummaryOutput;
@@ -259,14 +260,17 @@ public final class DiagnoseCommand implements Callable<Integer> {
           ShellWords.quoted(surroundings.screen().program())
               + " disturb "
               + ShellWords.quoted(file.toString());
-      CommandOutput.progress(spec, "Rehearse growing from 3 to 7 members: " + command);
+      Messages.of(spec).progress("Rehearse growing from 3 to 7 members: " + command);
       shaped
           .optionsAfterShrinking()
           .ifPresent(
               options ->
-                  CommandOutput.progress(
-                      spec,
-                      "The same after compacting and defragmenting: " + command + " " + options));
+                  Messages.of(spec)
+                      .progress(
+                          "The same after compacting and defragmenting: "
+                              + command
+                              + " "
+                              + options));
     }
   }
 
@@ -294,10 +298,7 @@ public final class DiagnoseCommand implements Callable<Integer> {
       diagnoser.requireEvidence(files.size() == 1 ? files.get(0).toString() : "the input");
     }
     if (live) {
-      Target target =
-          members
-              .find(endpoints, true, surroundings, line -> CommandOutput.progress(spec, line))
-              .orElseThrow();
+      Target target = members.find(endpoints, true, surroundings, Messages.of(spec)).orElseThrow();
       try (Operator operator = target.open()) {
         diagnoser.ask(
             operator,

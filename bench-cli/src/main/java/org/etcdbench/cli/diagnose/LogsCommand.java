@@ -10,6 +10,7 @@ import java.util.concurrent.Callable;
 import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.InputFiles;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
@@ -139,12 +140,12 @@ public final class LogsCommand implements Callable<Integer> {
     }
     side.replace(PROFILE, profile, OutputKind.LOGS_PROFILE, out -> out.append(text.get()));
     if (side.code(ExitCode.OK) == ExitCode.OK) {
-      CommandOutput.progress(
-          spec,
-          "Reproduce on a test cluster: "
-              + surroundings.screen().program()
-              + " run "
-              + ShellWords.quoted(profile.toString()));
+      Messages.of(spec)
+          .progress(
+              "Reproduce on a test cluster: "
+                  + surroundings.screen().program()
+                  + " run "
+                  + ShellWords.quoted(profile.toString()));
     }
     return side.code(ExitCode.OK);
   }

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import org.etcdbench.cli.cluster.OperatorTables;
 import org.etcdbench.cli.cluster.OutputOption;
 import org.etcdbench.cli.cluster.Target;
@@ -19,6 +18,7 @@ import org.etcdbench.cli.cluster.TargetOptions;
 import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.DocumentPrinter;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.cli.console.Steps;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
@@ -180,15 +180,18 @@ public final class PreflightCommand implements Callable<Integer> {
       throw new UsageException(
           "--hosts checks hosts without a cluster, so it cannot be used with " + other.get());
     }
-    Consumer<String> warnings = line -> progress("WARNING: " + line);
+    Messages messages = Messages.of(spec);
     SshSettings settings =
-        hosts.settings(HostSetup.Order.FIXED, Optional.ofNullable(directory), warnings);
+        hosts.settings(HostSetup.Order.FIXED, Optional.ofNullable(directory), messages::warning);
     HostSetup setup =
         HostInspection.of(
             settings,
             hosts.tls(),
             new SshClusters.Context(
-                surroundings.environment(), surroundings.time(), this::progress, warnings));
+                surroundings.environment(),
+                surroundings.time(),
+                messages::progress,
+                messages::warning));
     if (output.format() == OperatorFormat.TABLE) {
       PrintWriter out = spec.commandLine().getOut();
       for (PlainTable table : HostTables.of(setup)) {
@@ -236,7 +239,10 @@ public final class PreflightCommand implements Callable<Integer> {
       checks.add(
           0,
           LeftoversCheck.of(
-              cluster.urls(), cluster.access(), cluster.time(), leftovers.check(this::progress)));
+              cluster.urls(),
+              cluster.access(),
+              cluster.time(),
+              leftovers.check(Messages.of(spec)::progress)));
       checks.addAll(
           0,
           new ClusterChecks(cluster.urls(), cluster.access(), cluster.time(), settings)
@@ -255,7 +261,7 @@ public final class PreflightCommand implements Callable<Integer> {
 
   private Optional<Target> target() throws ClusterException, InterruptedException {
     boolean readOnly = !forJoin && !leftovers.remove();
-    Optional<Target> target = options.find(endpoints, readOnly, surroundings, this::progress);
+    Optional<Target> target = options.find(endpoints, readOnly, surroundings, Messages.of(spec));
     if (target.isPresent()) {
       return target;
     }
@@ -267,8 +273,9 @@ public final class PreflightCommand implements Callable<Integer> {
       throw new UsageException(
           given.get() + " requires a cluster; specify --endpoints, or start one with 'cluster up'");
     }
-    progress(
-        "no --endpoints specified and no cluster started by 'cluster up' is running; only the load generator is checked");
+    Messages.of(spec)
+        .progress(
+            "no --endpoints specified and no cluster started by 'cluster up' is running; only the load generator is checked");
     return target;
   }
 
@@ -291,9 +298,5 @@ public final class PreflightCommand implements Callable<Integer> {
     } catch (IOException e) {
       return false;
     }
-  }
-
-  private void progress(String what) {
-    CommandOutput.progress(spec, what);
   }
 }

@@ -14,6 +14,7 @@ import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.Invocations;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.cli.console.ResultPlaces;
 import org.etcdbench.cli.console.Steps;
 import org.etcdbench.cli.console.SummaryOutput;
@@ -171,17 +172,15 @@ public final class ImportCommand implements Callable<Integer> {
   /** Follows the answer, also where both streams go to one terminal. */
   private void printReading(List<ImportedFile> imported) {
     spec.commandLine().getOut().flush();
-    PrintWriter err = spec.commandLine().getErr();
+    Messages messages = Messages.of(spec);
     ReadingLines.of(
             imported.stream().flatMap(file -> file.readings().stream()).toList(), detail.full())
-        .forEach(err::println);
+        .forEach(messages::progress);
     ReadingLines.sizes(imported.stream().flatMap(file -> file.sizes().stream()).toList())
-        .forEach(err::println);
-    imported.stream()
-        .flatMap(file -> file.warnings().stream())
-        .forEach(warning -> err.println("# WARNING: " + warning));
+        .forEach(messages::progress);
+    imported.stream().flatMap(file -> file.warnings().stream()).forEach(messages::warning);
     advice(imported.stream().flatMap(file -> file.unknownWords().stream()).toList())
-        .forEach(line -> err.println("# " + line));
+        .forEach(messages::progress);
   }
 
   private List<String> advice(List<UnknownWord> words) {
@@ -272,27 +271,22 @@ public final class ImportCommand implements Callable<Integer> {
     }
     out.flush();
     progress.saving();
-    PrintWriter err = spec.commandLine().getErr();
-    List<String> errors =
-        ResultFiles.write(result, staged.store(), line -> err.println("# WARNING: " + line));
+    Messages messages = Messages.of(spec);
+    List<String> errors = ResultFiles.write(result, staged.store(), messages::warning);
     staged.publish();
     progress.pause();
-    errors.forEach(err::println);
+    errors.forEach(messages.err()::println);
     if (!detail.full() && !json.asked()) {
       new ResultPlaces(surroundings.screen(), out).print(directory, summary.notes());
       printNextSteps(result, directory, output);
     }
     printReading(imported);
-    err.println("# Result: " + directory);
+    messages.progress("Result: " + directory);
     long usable = ImportedResult.usable(result);
     int all = result.scenarios().size();
     if (usable < all) {
-      err.println(
-          "# "
-              + (all - usable)
-              + " of "
-              + all
-              + " imported tests are invalid; use --full for details");
+      messages.progress(
+          (all - usable) + " of " + all + " imported tests are invalid; use --full for details");
     }
     return errors.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
   }

@@ -10,8 +10,10 @@ import org.etcdbench.report.write.Wrap;
 
 /** Shows how imported files were read, in lines for standard error. */
 final class ReadingLines {
-  private static final int WIDTH = 80;
-  private static final String INDENT = "#  ";
+  /** 80 columns, less the mark with which a message starts. */
+  private static final int WIDTH = 78;
+
+  private static final String INDENT = " ";
   private static final int MAX_READINGS = 3;
   private static final int MAX_IGNORED = 6;
   private static final int MAX_HEADING_CHARS = 24;
@@ -34,7 +36,7 @@ final class ReadingLines {
     groups.subList(0, shown).forEach(tables -> lines.addAll(describe(tables, full)));
     int others = groups.stream().skip(shown).mapToInt(List::size).sum();
     if (others > 0) {
-      lines.add("# Use --full for the columns of " + Units.count(others, "more table") + ".");
+      lines.add("Use --full for the columns of " + Units.count(others, "more table") + ".");
     }
     return lines;
   }
@@ -50,14 +52,14 @@ final class ReadingLines {
                         + shortened(alike.get(0).text())
                         + (alike.size() == 1 ? "'" : "' and " + (alike.size() - 1) + " more"))
             .toList();
-    return items.isEmpty() ? List.of() : wrapped("# Members:", items);
+    return items.isEmpty() ? List.of() : wrapped("Members:", items);
   }
 
   private static List<String> describe(List<TableReading> tables, boolean full) {
     TableReading first = tables.get(0);
     String more =
         tables.size() == 1 ? "" : ", and of " + Units.count(tables.size() - 1, "more table");
-    List<String> lines = new ArrayList<>(List.of("# Columns of " + first.place() + more + ":"));
+    List<String> lines = new ArrayList<>(List.of("Columns of " + first.place() + more + ":"));
     lines.addAll(wrapped(INDENT, first.roles().stream().map(ReadingLines::role).toList()));
     List<String> ignored = ignored(tables, full);
     if (!ignored.isEmpty()) {

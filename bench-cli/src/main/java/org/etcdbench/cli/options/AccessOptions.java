@@ -1,14 +1,13 @@
 package org.etcdbench.cli.options;
 
-import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
-import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.cluster.operate.Operator;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.access.AccessException;
@@ -179,9 +178,7 @@ public final class AccessOptions {
       etcdctl.dropUser();
       access = new Access(access.tls(), null);
     }
-    PrintWriter err = Verbosity.always(command.commandLine().getErr());
-    etcdctl.announcement().forEach(line -> err.println("# " + line));
-    err.flush();
+    etcdctl.announcement().forEach(Messages.of(command)::notice);
     read = access;
     return access;
   }

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.FailedException;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.Baselines;
@@ -17,9 +17,8 @@ import org.etcdbench.runner.ResultFiles;
  * Saves results as a named baseline.
  *
  * @param paths result directories or {@code run.json} files
- * @param messages receives status and error messages
  */
-record BaselinePin(String name, List<Path> paths, Consumer<String> messages) {
+record BaselinePin(String name, List<Path> paths, Messages messages) {
   BaselinePin {
     paths = List.copyOf(paths);
   }
@@ -37,7 +36,7 @@ record BaselinePin(String name, List<Path> paths, Consumer<String> messages) {
             .flatMap(result -> objection(result).map(why -> result.id() + " " + why).stream())
             .toList();
     if (!bad.isEmpty()) {
-      bad.forEach(problem -> messages.accept(problem + ", so it cannot be a baseline"));
+      bad.forEach(problem -> messages.err().println(problem + ", so it cannot be a baseline"));
       return ExitCode.INVALID;
     }
     if (!Baselines.isName(name)) {
@@ -62,7 +61,7 @@ record BaselinePin(String name, List<Path> paths, Consumer<String> messages) {
     } catch (IOException e) {
       throw new FailedException(String.valueOf(e.getMessage()), e);
     }
-    messages.accept("# Baseline \"" + name + "\" set to " + String.join(", ", names));
+    messages.progress("Baseline \"" + name + "\" set to " + String.join(", ", names));
     return ExitCode.OK;
   }
 

@@ -8,6 +8,7 @@ import java.util.concurrent.Callable;
 import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.DocumentPrinter;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.help.Usage;
@@ -135,7 +136,7 @@ public final class GateCommand implements Callable<Integer> {
     int last = starts.last();
     files.check();
     if (pin != null) {
-      return new BaselinePin(pin, paths, this::err).pin();
+      return new BaselinePin(pin, paths, Messages.of(spec)).pin();
     }
     if (paths.size() > 1) {
       throw new UsageException(
@@ -169,7 +170,7 @@ public final class GateCommand implements Callable<Integer> {
             result,
             String.valueOf(baseline),
             ResultLocation.of(path).folder(),
-            line -> err("# excluded from the baseline: " + line));
+            line -> Messages.of(spec).progress("excluded from the baseline: " + line));
     if (answer instanceof GateRunner.Answer.Decided decided) {
       decided.warnings().forEach(this::warn);
       return side.code(decide(decided, result, side));

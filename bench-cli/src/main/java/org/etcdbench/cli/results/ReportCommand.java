@@ -12,6 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.cli.console.ResultPlaces;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
@@ -126,7 +127,7 @@ public final class ReportCommand implements Callable<Integer> {
     if (directory != null) {
       ReportFiles files = ReportFiles.of(directory, loaded, chosen);
       files.write();
-      files.paths().forEach(path -> spec.commandLine().getErr().println("# Written: " + path));
+      files.paths().forEach(path -> Messages.of(spec).progress("Written: " + path));
     } else {
       loaded.forEach(kept -> chosen.forEach(format -> print(format, kept)));
     }
@@ -152,9 +153,7 @@ public final class ReportCommand implements Callable<Integer> {
   private Optional<SavedForecast> forecast(Path path, BenchResult result) {
     return slo.isEmpty()
         ? PredictionStore.first(
-            ResultLocation.of(path).directory(),
-            result,
-            line -> CommandOutput.progress(spec, "WARNING: " + line))
+            ResultLocation.of(path).directory(), result, Messages.of(spec)::warning)
         : Optional.empty();
   }
 
@@ -169,7 +168,7 @@ public final class ReportCommand implements Callable<Integer> {
         && forecasts.stream().allMatch(Optional::isEmpty)
         && loaded.stream().allMatch(ReportCommand::wasPrintedAsTable)) {
       loaded.forEach(one -> CommandOutput.print(spec, to -> ReportFormats.TABLE.write(one, to)));
-      CommandOutput.progress(spec, "For the verdict and the warnings, add -o summary");
+      Messages.of(spec).progress("For the verdict and the warnings, add -o summary");
       return ExitCode.OK;
     }
     PrintWriter to = spec.commandLine().getOut();

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.options.EtcdOptions;
@@ -219,7 +220,7 @@ public final class ClusterOptions {
           hosts.settings(
               Objects.requireNonNullElse(placement, HostSetup.Order.ROTATE),
               members.workDir(),
-              line -> command.commandLine().getErr().println("# WARNING: " + line)),
+              Messages.of(command)::warning),
           members.local(),
           new EtcdSecurity(hosts.tls(), auth));
     }
@@ -242,11 +243,9 @@ public final class ClusterOptions {
       return;
     }
     mentionedEtcdctl = true;
-    command
-        .commandLine()
-        .getErr()
-        .println(
-            "# ETCDCTL_ENDPOINTS is ignored: to send load to that cluster instead of local members, add "
+    Messages.of(command)
+        .progress(
+            "ETCDCTL_ENDPOINTS is ignored: to send load to that cluster instead of local members, add "
                 + EtcdctlVariables.AS_OPTION);
   }
 

@@ -63,7 +63,7 @@ public record CommandListener(
 
   @Override
   public void warning(String line) {
-    session.say("WARNING: " + line);
+    session.messages().warning(line);
   }
 
   @Override

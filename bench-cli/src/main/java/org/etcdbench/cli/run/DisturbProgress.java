@@ -3,7 +3,6 @@ package org.etcdbench.cli.run;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.core.disturb.DisturbListener;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
@@ -89,6 +88,6 @@ record DisturbProgress(RunSession session, List<String> variants, Optional<LiveE
 
   @Override
   public void aftermath(String sentence) {
-    Verbosity.always(session.err()).println("# " + sentence);
+    session.messages().notice(sentence);
   }
 }

@@ -101,7 +101,7 @@ final class InterleavedRun {
     }
     if (!isTuning(variants)) {
       tooFewRuns(runner.preview().plans(), compared.get(0), variants.get(0))
-          .ifPresent(text -> session.say("WARNING: " + text));
+          .ifPresent(session.messages()::warning);
     }
     if (dryRun) {
       for (int i = 0; i < names.size(); i++) {

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
@@ -22,13 +23,15 @@ import org.etcdbench.core.util.Units;
 
 /** Reports each step of a benchmark, in the manner of JMH. */
 final class Progress implements RunListener {
+  private final Messages messages;
   private final PrintWriter err;
   private final Plan plan;
   private final RunTally tally;
   private boolean begun;
 
-  Progress(PrintWriter err, RunTally tally) {
-    this.err = err;
+  Progress(Messages messages, RunTally tally) {
+    this.messages = messages;
+    this.err = messages.err();
     this.plan = tally.plan();
     this.tally = tally;
   }
@@ -43,7 +46,7 @@ final class Progress implements RunListener {
         plan.warmUntilSteady()
             ? " until steady, at most " + Units.clock(duration)
             : ", " + Units.clock(duration);
-    err.println("# Warming up the generator" + length + each + where);
+    messages.progress("Warming up the generator" + length + each + where);
   }
 
   @Override
@@ -64,10 +67,10 @@ final class Progress implements RunListener {
         "# Run progress: %.2f%% complete, ETA %s%n",
         100.0 * (tally.position() - 1) / tally.total(),
         Units.clock(tally.eta()));
-    err.println("# Benchmark: etcd." + scenario.operation().label());
-    err.println("# Parameters: (" + parameters(scenario) + ")");
-    err.println(
-        "# Run: "
+    messages.progress("Benchmark: etcd." + scenario.operation().label());
+    messages.progress("Parameters: (" + parameters(scenario) + ")");
+    messages.progress(
+        "Run: "
             + run
             + " of "
             + tally.repetitions()
@@ -84,7 +87,7 @@ final class Progress implements RunListener {
 
   @Override
   public void connected(List<String> pinned) {
-    err.println("# Connections: " + String.join(", ", pinned));
+    messages.progress("Connections: " + String.join(", ", pinned));
   }
 
   @Override
@@ -97,14 +100,12 @@ final class Progress implements RunListener {
 
   @Override
   public void otherClients(String waited) {
-    err.println("# Other clients: " + waited);
-    err.flush();
+    messages.progress("Other clients: " + waited);
   }
 
   @Override
   public void aftermath(String sentence) {
-    err.println("# " + sentence);
-    err.flush();
+    messages.notice(sentence);
   }
 
   /** Announces a steady-state warm-up or a phased measurement before its first iteration. */
@@ -114,21 +115,19 @@ final class Progress implements RunListener {
     }
     if (kind == IterationResult.Kind.WARMUP) {
       if (scenario.warmup().length() instanceof IterationLength.Steady steady) {
-        err.println(
-            "# Warming up until "
+        messages.progress(
+            "Warming up until "
                 + steady
                 + "; continuing after "
                 + Durations.format(steady.limit())
                 + " at the latest");
       }
     } else if (!scenario.phases().isEmpty()) {
-      err.println(
-          "# "
-              + scenario.phases().size()
+      messages.progress(
+          scenario.phases().size()
               + " phases, "
               + scenario.measurement().length()
               + " in total; per-phase results are printed at the end");
-      err.flush();
     }
   }
 
@@ -157,13 +156,13 @@ final class Progress implements RunListener {
   public void runEnded(Scenario scenario, RunResult run, BenchResult soFar) {
     for (Finding finding : run.findings()) {
       if (finding.invalidates()) {
-        err.println("# INVALID " + finding.code() + ": " + finding.message());
+        messages.notice("INVALID " + finding.code() + ": " + finding.message());
       }
     }
   }
 
   @Override
   public void runReplaced(Scenario scenario, ReplacedRun spoiled) {
-    err.println("# Replacing this run: " + spoiled.reason().message());
+    messages.progress("Replacing this run: " + spoiled.reason().message());
   }
 }

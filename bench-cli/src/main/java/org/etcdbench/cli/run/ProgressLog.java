@@ -1,9 +1,8 @@
 package org.etcdbench.cli.run;
 
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Locale;
-import org.etcdbench.cli.console.Verbosity;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ReplacedRun;
@@ -16,7 +15,7 @@ import org.etcdbench.report.metric.Metrics;
 
 /** Prints the lines of progress that remain: problems, and without a live display, each run. */
 final class ProgressLog implements RunListener {
-  private final PrintWriter err;
+  private final Messages messages;
   private final RunTally tally;
   private final TestNames names;
   private final String prefix;
@@ -31,12 +30,12 @@ final class ProgressLog implements RunListener {
    * @param reportsFigures false if the caller prints each run itself
    */
   ProgressLog(
-      PrintWriter err,
+      Messages messages,
       RunTally tally,
       String variant,
       boolean besideDisplay,
       boolean reportsFigures) {
-    this.err = err;
+    this.messages = messages;
     this.tally = tally;
     this.names = new TestNames(tally.plan());
     this.prefix = variant.isEmpty() ? "" : variant + " ";
@@ -44,19 +43,10 @@ final class ProgressLog implements RunListener {
     this.printsFigures = reportsFigures && !besideDisplay;
   }
 
-  private void say(String line) {
-    say(line, err);
-  }
-
-  private static void say(String line, PrintWriter to) {
-    to.println("# " + line);
-    to.flush();
-  }
-
   @Override
   public void generatorWarmup(Duration duration) {
     if (!besideDisplay && duration.toSeconds() > 0) {
-      say("Warming up the load generator, " + Units.clock(duration));
+      messages.progress("Warming up the load generator, " + Units.clock(duration));
     }
   }
 
@@ -82,32 +72,32 @@ final class ProgressLog implements RunListener {
   @Override
   public void otherClients(String waited) {
     if (printsFigures) {
-      say("Other clients: " + waited);
+      messages.progress("Other clients: " + waited);
     }
   }
 
   @Override
   public void aftermath(String sentence) {
-    say(sentence, Verbosity.always(err));
+    messages.notice(sentence);
   }
 
   @Override
   public void runEnded(Scenario scenario, RunResult result, BenchResult soFar) {
     if (printsFigures) {
-      say(run + figures(result));
+      messages.progress(run + figures(result));
     }
     for (Finding finding : result.findings()) {
       // the user at a terminal knows of the interrupt, and the summary states it too
       boolean known = besideDisplay && finding.code() == Finding.Code.INTERRUPTED;
       if (finding.invalidates() && !known) {
-        say("INVALID " + finding.code() + ": " + finding.message());
+        messages.notice("INVALID " + finding.code() + ": " + finding.message());
       }
     }
   }
 
   @Override
   public void runReplaced(Scenario scenario, ReplacedRun spoiled) {
-    say(run + ": replacing this run: " + spoiled.reason().message());
+    messages.progress(run + ": replacing this run: " + spoiled.reason().message());
   }
 
   private static String figures(RunResult result) {

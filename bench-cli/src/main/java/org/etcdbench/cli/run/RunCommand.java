@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.cli.console.ResultPlaces;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
@@ -221,8 +222,7 @@ public final class RunCommand implements Callable<Integer> {
     }
     if (dryRun) {
       if (!cluster.existing() && !cluster.onHosts()) {
-        SweepQuota.possible(runner.preview().plan())
-            .ifPresent(text -> session.say("WARNING: " + text));
+        SweepQuota.possible(runner.preview().plan()).ifPresent(session.messages()::warning);
       }
       DryRun.print(
           runner.preview(),
@@ -369,20 +369,20 @@ public final class RunCommand implements Callable<Integer> {
       return session.end(outcome, ExitCode.of(Outcome.ofMeasurement(outcome.result())));
     }
     Presenter presenter = Presenter.of(outcome.result());
-    print(outcome, presenter, session.err());
+    print(outcome, presenter, session.messages());
     return session.end(outcome, ExitCode.of(presenter.outcome()));
   }
 
-  private void print(RunOutcome outcome, Presenter presenter, PrintWriter err) {
+  private void print(RunOutcome outcome, Presenter presenter, Messages messages) {
     PrintWriter out = spec.commandLine().getOut();
     Optional<Path> directory = outcome.directory();
     PrecisionText precision = new PrecisionText(outcome, surroundings.screen());
     SummaryOutput output = new SummaryOutput(surroundings.screen(), out);
     if (json.asked()) {
       CommandOutput.print(spec, to -> presenter.writeJson(directory, to));
-      precision.print(err);
+      precision.print(messages.err());
     } else if (detail.full()) {
-      err.println();
+      messages.err().println();
       output.print(presenter.document(), true);
       precision.print(out);
     } else if (directory.isPresent()) {
@@ -396,14 +396,14 @@ public final class RunCommand implements Callable<Integer> {
     }
     boolean terminal = surroundings.screen().live() != null;
     if (directory.isPresent() && (detail.full() || !terminal)) {
-      err.println("# Result: " + directory.get());
-      err.println("# Report: " + directory.get().resolve(ResultFiles.PAGE));
+      messages.progress("Result: " + directory.get());
+      messages.progress("Report: " + directory.get().resolve(ResultFiles.PAGE));
     }
     // with the longer label, the usual command wraps in a window of 80 columns
-    String label = terminal ? "# JMH:   " : "# JMH table: ";
+    String label = terminal ? "JMH:   " : "JMH table: ";
     directory.ifPresent(
         saved ->
-            err.println(
+            messages.progress(
                 label
                     + ShellWords.quoted(surroundings.screen().program())
                     + " report --format jmh-table "

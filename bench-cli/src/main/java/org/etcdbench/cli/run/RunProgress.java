@@ -1,6 +1,5 @@
 package org.etcdbench.cli.run;
 
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,12 +7,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.etcdbench.cli.console.Countdown;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.time.Time;
 
 /** Assembles the listeners that report the runs of an experiment. */
 public final class RunProgress {
-  private final PrintWriter err;
+  private final Messages messages;
   private final List<RunTally> tallies;
   private final List<String> variants;
   private final Time time;
@@ -29,12 +29,12 @@ public final class RunProgress {
    * @param variants the name of each tally's plan; a single plan has an empty name
    */
   RunProgress(
-      PrintWriter err,
+      Messages messages,
       Optional<LiveStatus> status,
       List<RunTally> tallies,
       List<String> variants,
       Time time) {
-    this.err = err;
+    this.messages = messages;
     this.status = status;
     this.tallies = tallies;
     this.variants = variants;
@@ -74,8 +74,8 @@ public final class RunProgress {
       RunTally tally = tallies.get(plan);
       RunListener lines =
           steps
-              ? new Progress(err, tally)
-              : new ProgressLog(err, tally, variants.get(plan), live.isPresent(), figures);
+              ? new Progress(messages, tally)
+              : new ProgressLog(messages, tally, variants.get(plan), live.isPresent(), figures);
       RunListener reporting = RunListener.both(tally, lines);
       all.add(live.isPresent() ? RunListener.both(reporting, live.get().get(plan)) : reporting);
     }

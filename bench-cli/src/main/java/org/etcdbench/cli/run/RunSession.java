@@ -16,10 +16,10 @@ import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.Invocations;
 import org.etcdbench.cli.console.LiveDisplay;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.TypedCommand;
 import org.etcdbench.cli.console.UsageException;
-import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.cli.options.EtcdOptions;
 import org.etcdbench.cli.options.ProfileNames;
 import org.etcdbench.cluster.ClusterException;
@@ -115,15 +115,19 @@ public record RunSession(
     return command.commandLine().getErr();
   }
 
+  public Messages messages() {
+    return Messages.of(command);
+  }
+
   /** Prints a line of progress. */
   public void say(String line) {
-    CommandOutput.progress(command, line);
+    messages().progress(line);
   }
 
   /** Prints what will happen to an existing cluster or to hosts, also with {@code --quiet}. */
   public void announce(Runner runner) {
-    runner.preview().notice().forEach(line -> Verbosity.always(err()).println("# " + line));
-    runner.preview().warnings().forEach(line -> say("WARNING: " + line));
+    runner.preview().notice().forEach(messages()::notice);
+    runner.preview().warnings().forEach(messages()::warning);
     Plan plan = runner.preview().plan();
     boolean compared = Set.of("run", "benchmark", "predict").contains(command.name());
     // the plan of a resumed result has only the runs that are added
@@ -209,7 +213,7 @@ public record RunSession(
     int before = Fork.of(surroundings.environment()).map(fork -> fork.repetition() - 1).orElse(0);
     List<RunTally> tallies =
         RunTally.of(runner.preview().plans(), cluster.existing(), before, surroundings.time());
-    return new RunProgress(err(), liveStatus(), tallies, variants, surroundings.time());
+    return new RunProgress(messages(), liveStatus(), tallies, variants, surroundings.time());
   }
 
   /** Runs the experiment; the list is empty on a worker other than the first. */

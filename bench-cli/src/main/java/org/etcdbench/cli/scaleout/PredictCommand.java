@@ -10,6 +10,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
@@ -135,7 +136,7 @@ public final class PredictCommand implements Callable<Integer> {
     SloOption.parse(slo)
         .forEach(target -> Options.read(SloOption.NAME, () -> TargetCheck.predictable(target)));
     MembershipPlan plan = change.plan(hosts.given());
-    plan.warnings().forEach(this::warn);
+    plan.warnings().forEach(Messages.of(spec)::warning);
     if (path != null) {
       return predict(ResultFiles.load(path), ResultLocation.of(path).directory(), plan);
     }
@@ -164,20 +165,24 @@ public final class PredictCommand implements Callable<Integer> {
                     : Adviser.answer(result, plan, targets));
     Optional<SshSettings> candidates = candidates(plan.mostAdded(answer.forecast().members()));
     if (candidates.isPresent()) {
+      Messages messages = Messages.of(spec);
       SshClusters.Context context =
           new SshClusters.Context(
-              surroundings.environment(), surroundings.time(), this::say, this::warn);
+              surroundings.environment(),
+              surroundings.time(),
+              messages::progress,
+              messages::warning);
       NewMembers measured =
           plan.joining()
               .on(HostInspection.candidates(result, candidates.get(), hosts.tls(), context));
       answer = usable(() -> Adviser.answer(result, plan.with(measured), targets));
     }
-    boolean leads = PredictionStore.add(directory, result, answer, this::warn);
+    boolean leads = PredictionStore.add(directory, result, answer, Messages.of(spec)::warning);
     Path page = directory.resolve(ResultFiles.PAGE);
     if (leads && Files.exists(page)) {
-      say("Report: " + page);
+      Messages.of(spec).progress("Report: " + page);
     } else if (format.isText()) {
-      say("For a page of this answer, add -o html.");
+      Messages.of(spec).progress("For a page of this answer, add -o html.");
     }
     return print(answer, result, directory);
   }
@@ -201,7 +206,8 @@ public final class PredictCommand implements Callable<Integer> {
       throw new UsageException(
           "--hosts describes new members, but none joins; add --replace, or a larger size with --members");
     }
-    SshSettings settings = hosts.settings(HostSetup.Order.FIXED, Optional.empty(), this::warn);
+    SshSettings settings =
+        hosts.settings(HostSetup.Order.FIXED, Optional.empty(), Messages.of(spec)::warning);
     if (settings.hosts().size() < added) {
       throw new UsageException(
           added
@@ -212,14 +218,6 @@ public final class PredictCommand implements Callable<Integer> {
               + "; add hosts, or predict smaller sizes with --members");
     }
     return Optional.of(settings.first(added));
-  }
-
-  private void say(String line) {
-    CommandOutput.progress(spec, line);
-  }
-
-  private void warn(String line) {
-    say("WARNING: " + line);
   }
 
   private int print(SavedForecast answer, BenchResult result, Path directory) {

@@ -12,7 +12,6 @@ import org.etcdbench.cli.console.Screen;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
-import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.cli.options.ProfileNames;
 import org.etcdbench.cli.run.ChosenProfile;
 import org.etcdbench.cli.run.ClusterOptions;
@@ -99,20 +98,20 @@ final class WriteMeasurement {
             asRun());
     voters.accept(runner.existingVoters());
     session.announce(runner);
-    runner.busyMachineWarning().ifPresent(warning -> session.say("WARNING: " + warning));
+    runner.busyMachineWarning().ifPresent(session.messages()::warning);
     session.confirm(runner);
     RunOutcome outcome =
         session.run(runner, CommandListener.of(session, session.progress(runner))).get(0);
-    outcome
-        .directory()
-        .ifPresent(saved -> Verbosity.always(session.err()).println("# Result: " + saved));
+    outcome.directory().ifPresent(saved -> session.messages().notice("Result: " + saved));
     int code = code(outcome.result());
     if (code == ExitCode.OK && outcome.directory().isPresent()) {
       InvocationError.stealWarning(List.of(outcome.result()))
-          .ifPresent(warning -> session.say("WARNING: " + warning));
+          .ifPresent(session.messages()::warning);
       if (!outcome.result().valid()) {
-        session.say(
-            "WARNING: the test over all members is invalid, so compare cannot use it; measure again before the change");
+        session
+            .messages()
+            .warning(
+                "the test over all members is invalid, so compare cannot use it; measure again before the change");
       }
       code = then.with(outcome.result(), outcome.directory().get());
     } else if (outcome.directory().isPresent()
@@ -136,7 +135,7 @@ final class WriteMeasurement {
     try {
       then.with(result, directory);
     } catch (UsageException e) {
-      session.say("WARNING: " + e.getMessage());
+      session.messages().warning(e.getMessage());
     }
     Standing standing = suggestingThisCommand(result).standing();
     session.say(standing.reason());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.cli.console.TestTerminal;
 import org.etcdbench.cli.run.LiveStatus;
 import org.etcdbench.cli.run.TestNames;
@@ -38,7 +39,7 @@ class LiveSearchesTest {
     searches =
         new LiveSearches(
             new LiveStatus(Objects.requireNonNull(terminal.screen().display())),
-            new CapacityProgress(terminal.streams().err()),
+            new CapacityProgress(new Messages(terminal.streams().err(), false)),
             new TestNames(plan, ScenarioKey.RATE),
             Duration.ofMinutes(6),
             time);

@@ -6,6 +6,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.List;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.ProfileException;
@@ -45,7 +46,7 @@ class ProgressTest {
 
   private RunListener listener(Plan of, boolean existing) {
     RunTally tally = RunTally.of(List.of(of), existing, 0, time).get(0);
-    return RunListener.both(tally, new Progress(new PrintWriter(err), tally));
+    return RunListener.both(tally, new Progress(new Messages(new PrintWriter(err), false), tally));
   }
 
   @Test

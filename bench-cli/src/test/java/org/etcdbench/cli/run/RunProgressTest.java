@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.etcdbench.cli.Repo;
+import org.etcdbench.cli.console.Messages;
 import org.etcdbench.cli.console.TestTerminal;
 import org.etcdbench.core.load.record.RequestListener;
 import org.etcdbench.core.plan.Plan;
@@ -60,7 +61,7 @@ class RunProgressTest {
 
   private RunProgress onTerminal(Plan plan, String... variants) {
     return new RunProgress(
-        terminal.streams().err(),
+        new Messages(terminal.streams().err(), false),
         Optional.ofNullable(terminal.screen().display()).map(LiveStatus::new),
         RunTally.of(Collections.nCopies(variants.length, plan), false, 0, time),
         List.of(variants),
@@ -75,7 +76,11 @@ class RunProgressTest {
     List<RunTally> tallies =
         RunTally.of(Collections.nCopies(variants.length, plan), false, repetitionsBefore, time);
     return new RunProgress(
-            new PrintWriter(pipe), Optional.empty(), tallies, List.of(variants), time)
+            new Messages(new PrintWriter(pipe), false),
+            Optional.empty(),
+            tallies,
+            List.of(variants),
+            time)
         .listeners();
   }
 
