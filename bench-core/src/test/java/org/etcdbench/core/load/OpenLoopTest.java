@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.etcdbench.cluster.grpc.Endpoint;
+import org.etcdbench.core.load.schedule.IndexedSchedule;
 import org.etcdbench.core.load.schedule.Schedule;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OutcomeResult;
@@ -98,7 +99,7 @@ class OpenLoopTest {
             .get(0);
 
     long due =
-        Schedule.of(new OpenLoad(CONNS, THOUSAND, arrival, 100), 7)
+        new IndexedSchedule(Schedule.of(new OpenLoad(CONNS, THOUSAND, arrival, 100), 7))
             .dueBefore(Duration.ofSeconds(3).toNanos());
     OutcomeResult ok = only(result, Outcome.OK);
     assertThat(ok.count()).isEqualTo(due);

@@ -7,7 +7,8 @@ public interface Cursor {
   boolean hasNext();
 
   /**
-   * When the next request is due, in nanoseconds from the beginning of the load.
+   * When the next request is due, in nanoseconds from the beginning of the load. Times never
+   * decrease, and saturate at {@link Long#MAX_VALUE}.
    *
    * @throws java.util.NoSuchElementException if there is none
    */

@@ -38,7 +38,7 @@ final class EndlessEvenTimes extends EvenTimes {
   }
 
   @Override
-  public long ns(long index) {
+  long ns(long index) {
     return index > lastBeforeOverflow ? Long.MAX_VALUE : index * wholeNs + rounded(index);
   }
 
@@ -51,12 +51,7 @@ final class EndlessEvenTimes extends EvenTimes {
   }
 
   @Override
-  public long size() {
+  long size() {
     return Schedule.MAX_REQUESTS;
-  }
-
-  @Override
-  public boolean endless() {
-    return true;
   }
 }

@@ -3,20 +3,11 @@ package org.etcdbench.core.load.schedule;
 /** Evenly spaced arrivals. Each time is cheap to compute, so nothing is cached. */
 abstract class EvenTimes implements DueTimes {
 
-  @Override
-  public final long dueBefore(long ns) {
-    long low = 0;
-    long high = size();
-    while (low < high) {
-      long middle = (low + high) >>> 1;
-      if (ns(middle) < ns) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
-  }
+  /** Nanoseconds from the beginning of the load, for an index below {@link #size}. */
+  abstract long ns(long index);
+
+  /** The number of requests; {@link Schedule#MAX_REQUESTS} for an unbounded load. */
+  abstract long size();
 
   @Override
   public final Cursor cursor(long first, long stride) {

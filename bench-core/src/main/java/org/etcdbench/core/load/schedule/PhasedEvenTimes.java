@@ -9,17 +9,12 @@ final class PhasedEvenTimes extends EvenTimes {
   }
 
   @Override
-  public long ns(long index) {
+  long ns(long index) {
     return pace.ns(index);
   }
 
   @Override
-  public long size() {
+  long size() {
     return pace.requestCount();
-  }
-
-  @Override
-  public boolean endless() {
-    return false;
   }
 }

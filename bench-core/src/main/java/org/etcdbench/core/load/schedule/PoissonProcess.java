@@ -59,13 +59,6 @@ final class PoissonProcess {
     return (int) index & (BLOCK - 1);
   }
 
-  /** Returns the time of the arrival with this 0-based index. The first also follows a gap. */
-  double arrival(long index) {
-    double[] times = new double[BLOCK];
-    fill(block(index), times, new Variates());
-    return times[inBlock(index)];
-  }
-
   /** Fills {@code times} with a block's arrivals, using {@code random} as scratch state. */
   void fill(long block, double[] times, Variates random) {
     double begin = begin(block, random);

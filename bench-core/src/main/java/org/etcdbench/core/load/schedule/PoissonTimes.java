@@ -13,26 +13,6 @@ final class PoissonTimes implements DueTimes {
   }
 
   @Override
-  public long ns(long index) {
-    return pace.ns(process.arrival(index));
-  }
-
-  @Override
-  public long size() {
-    return size;
-  }
-
-  @Override
-  public boolean endless() {
-    return Double.isInfinite(pace.total());
-  }
-
-  @Override
-  public long dueBefore(long ns) {
-    return process.count(time -> time < pace.total() && pace.ns(time) < ns);
-  }
-
-  @Override
   public Cursor cursor(long first, long stride) {
     return new BlockCursor(first, stride).start();
   }

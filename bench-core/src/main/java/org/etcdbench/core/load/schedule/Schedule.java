@@ -1,7 +1,5 @@
 package org.etcdbench.core.load.schedule;
 
-import java.util.Objects;
-import java.util.OptionalLong;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Rate;
@@ -67,35 +65,12 @@ public final class Schedule {
         Math.multiplyExact(stride, (long) n));
   }
 
-  /**
-   * Returns a request's send time in nanoseconds from the start of the load. Times never decrease,
-   * and saturate at {@link Long#MAX_VALUE}. A call can take microseconds for Poisson arrivals; a
-   * {@link #cursor} is cheaper.
-   *
-   * @throws IndexOutOfBoundsException if there is no such request
-   */
-  public long intendedNs(long index) {
-    Objects.checkIndex(index, requests(global.size()));
-    return global.ns(first + index * stride);
-  }
-
-  /** Returns the number of requests; empty for an unbounded load. */
-  public OptionalLong size() {
-    return global.endless() ? OptionalLong.empty() : OptionalLong.of(requests(global.size()));
-  }
-
-  /** How many requests are due before this instant: those with {@code intendedNs < ns}. */
-  public long dueBefore(long ns) {
-    return requests(global.dueBefore(ns));
-  }
-
   /** Returns a new cursor at the first request. */
   public Cursor cursor() {
-    return global.cursor(first, stride);
+    return cursorFrom(0);
   }
 
-  /** Returns how many of the full schedule's first requests belong to this share. */
-  private long requests(long globalCount) {
-    return globalCount <= first ? 0 : (globalCount - first - 1) / stride + 1;
+  Cursor cursorFrom(long index) {
+    return global.cursor(first + index * stride, stride);
   }
 }

@@ -37,7 +37,7 @@ class ConstantArrivalsTest {
         1e-9
       })
   void keepsItsRateOverABillionRequests(double perSec) {
-    Schedule schedule = Loads.constant(perSec);
+    IndexedSchedule schedule = Loads.constant(perSec);
 
     LongStream.concat(
             LongStream.rangeClosed(0, 1000),
@@ -73,7 +73,7 @@ class ConstantArrivalsTest {
 
   @Test
   void givesEachPhaseItsIntegral() {
-    Schedule schedule = Loads.schedule(Loads.MIXED, Arrival.CONSTANT, 1);
+    IndexedSchedule schedule = Loads.schedule(Loads.MIXED, Arrival.CONSTANT, 1);
 
     assertThat(in(schedule, 250, 10_250)).isEqualTo(5000);
     assertThat(in(schedule, 10_250, 15_000)).isZero();
@@ -86,13 +86,13 @@ class ConstantArrivalsTest {
     assertThat(schedule.size()).hasValue(65_013);
   }
 
-  private static long in(Schedule schedule, long fromMs, long toMs) {
+  private static long in(IndexedSchedule schedule, long fromMs, long toMs) {
     return schedule.dueBefore(toMs * 1_000_000) - schedule.dueBefore(fromMs * 1_000_000);
   }
 
   @Test
   void carriesFractionsFromPhaseToPhase() {
-    Schedule schedule = Loads.schedule(Loads.SPARSE, Arrival.CONSTANT, 1);
+    IndexedSchedule schedule = Loads.schedule(Loads.SPARSE, Arrival.CONSTANT, 1);
 
     // the integral is 0.3 after each 100 ms: it reaches 1 in the fourth phase, after 1/3 of it
     assertThat(schedule.size()).hasValue(2);
@@ -108,7 +108,7 @@ class ConstantArrivalsTest {
                 Loads.phase(0, 1000, 10, 10),
                 Loads.phase(1000, 1000, 20, 20),
                 Loads.phase(5000, 1000, 40, 40)));
-    Schedule schedule = Loads.schedule(steps, Arrival.CONSTANT, 1);
+    IndexedSchedule schedule = Loads.schedule(steps, Arrival.CONSTANT, 1);
 
     assertThat(schedule.intendedNs(9)).isEqualTo(900_000_000);
     assertThat(schedule.intendedNs(10)).isEqualTo(1_000_000_000);
@@ -130,7 +130,7 @@ class ConstantArrivalsTest {
   /** Compares with bt + at²/2 = n solved in decimal arithmetic. */
   private static void assertFollows(Rate rate) {
     Phase phase = ((Rate.Phases) rate).phases().get(0);
-    Schedule schedule = Loads.schedule(rate, Arrival.CONSTANT, 1);
+    IndexedSchedule schedule = Loads.schedule(rate, Arrival.CONSTANT, 1);
     long size = schedule.size().orElseThrow();
     for (long index = 0; index < size; index += size / 97) {
       assertThat(BigDecimal.valueOf(schedule.intendedNs(index)))

@@ -50,15 +50,15 @@ final class Loads {
         Duration.ofMillis(atMs), Duration.ofMillis(lengthMs), fromPerSec, toPerSec, null, null);
   }
 
-  static Schedule schedule(Rate rate, Arrival arrival, long seed) {
-    return Schedule.of(new OpenLoad(1, rate, arrival, 1), seed);
+  static IndexedSchedule schedule(Rate rate, Arrival arrival, long seed) {
+    return new IndexedSchedule(Schedule.of(new OpenLoad(1, rate, arrival, 1), seed));
   }
 
-  static Schedule constant(double perSec) {
+  static IndexedSchedule constant(double perSec) {
     return schedule(new Rate.Constant(perSec), Arrival.CONSTANT, 1);
   }
 
-  static Schedule poisson(double perSec, long seed) {
+  static IndexedSchedule poisson(double perSec, long seed) {
     return schedule(new Rate.Constant(perSec), Arrival.POISSON, seed);
   }
 }

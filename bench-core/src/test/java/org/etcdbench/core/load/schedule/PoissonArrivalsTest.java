@@ -20,7 +20,7 @@ class PoissonArrivalsTest {
   private static final long SECOND = 1_000_000_000;
 
   /** Gaps at 1/s, in seconds, beginning with that before the first arrival. */
-  private static double[] gaps(Schedule schedule) {
+  private static double[] gaps(IndexedSchedule schedule) {
     double[] gaps = new double[GAPS];
     Cursor cursor = schedule.cursor();
     long lastNs = 0;
@@ -59,7 +59,7 @@ class PoissonArrivalsTest {
 
   @Test
   void hasExponentialGapsWhereBlocksMeet() {
-    Schedule schedule = Loads.poisson(1, 9);
+    IndexedSchedule schedule = Loads.poisson(1, 9);
     double[] gaps =
         LongStream.rangeClosed(1, 5_000)
             .map(block -> block * PoissonProcess.BLOCK)
@@ -71,7 +71,7 @@ class PoissonArrivalsTest {
 
   @Test
   void hasExponentialGapsFarOut() {
-    Schedule schedule = Loads.poisson(1000, 9);
+    IndexedSchedule schedule = Loads.poisson(1000, 9);
     double[] gaps =
         LongStream.range(1L << 36, (1L << 36) + 2_000)
             .mapToDouble(i -> (schedule.intendedNs(i + 1) - schedule.intendedNs(i)) / 1e6)
@@ -81,29 +81,25 @@ class PoissonArrivalsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 10, 100, 1_000, 100_000, 1_000_000})
+  @ValueSource(longs = {20, 200, 2_000, 20_000, 2_000_000, 20_000_000})
   @QuickSystemTest
-  void countVarianceEqualsTheMeanOnEveryScale(long seconds) {
-    int windows = 4_000;
+  void theTimeForManyArrivalsIsGammaDistributedOnEveryScale(long arrivals) {
+    int batches = 4_000;
     double perSec = 20;
-    Schedule schedule = Loads.poisson(perSec, 5);
-    double[] counts =
-        LongStream.range(0, windows)
-            .map(i -> due(schedule, (i + 1) * seconds) - due(schedule, i * seconds))
-            .asDoubleStream()
+    IndexedSchedule schedule = Loads.poisson(perSec, 5);
+    double[] times =
+        LongStream.range(0, batches)
+            .map(i -> schedule.intendedNs((i + 1) * arrivals) - schedule.intendedNs(i * arrivals))
+            .mapToDouble(ns -> ns * perSec / SECOND)
             .toArray();
 
-    double mean = perSec * seconds;
-    assertThat(Statistics.mean(counts))
-        .isCloseTo(mean, within(NORMAL_BOUND * Math.sqrt(mean / windows)));
-    // the variance of a Poisson count's sample variance is about 2·mean² / n + mean / n
-    assertThat(Statistics.variance(counts) / mean)
-        .isCloseTo(1, within(NORMAL_BOUND * Math.sqrt((2 + 1 / mean) / windows)));
-    assertThat(Statistics.lagOne(counts)).isCloseTo(0, within(NORMAL_BOUND / Math.sqrt(windows)));
-  }
-
-  private static long due(Schedule schedule, long seconds) {
-    return schedule.dueBefore(seconds * SECOND);
+    // in units of the mean gap: Gamma(k) has the mean k, the variance k and the excess kurtosis 6 /
+    // k
+    double k = (double) arrivals;
+    assertThat(Statistics.mean(times)).isCloseTo(k, within(NORMAL_BOUND * Math.sqrt(k / batches)));
+    assertThat(Statistics.variance(times) / k)
+        .isCloseTo(1, within(NORMAL_BOUND * Math.sqrt((2 + 6 / k) / batches)));
+    assertThat(Statistics.lagOne(times)).isCloseTo(0, within(NORMAL_BOUND / Math.sqrt(batches)));
   }
 
   @Test
@@ -123,14 +119,14 @@ class PoissonArrivalsTest {
   }
 
   private static long countIn(Phase phase, long seed) {
-    Schedule schedule = Loads.schedule(Loads.MIXED, Arrival.POISSON, seed);
+    IndexedSchedule schedule = Loads.schedule(Loads.MIXED, Arrival.POISSON, seed);
     return schedule.dueBefore(phase.end().toNanos()) - schedule.dueBefore(phase.at().toNanos());
   }
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
   void followsARamp(long seed) {
-    Schedule schedule = Loads.schedule(Loads.RAMP_UP, Arrival.POISSON, seed);
+    IndexedSchedule schedule = Loads.schedule(Loads.RAMP_UP, Arrival.POISSON, seed);
     double[] seconds =
         LongStream.range(0, schedule.size().orElseThrow())
             .filter(index -> index % 20 == 0)
@@ -144,7 +140,7 @@ class PoissonArrivalsTest {
 
   @Test
   void keepsItsInstantsFromReleaseToRelease() {
-    Schedule schedule = Loads.poisson(1000, 42);
+    IndexedSchedule schedule = Loads.poisson(1000, 42);
 
     assertThat(LongStream.of(0, 1, 255, 256, 1_000_000_000_000L).map(schedule::intendedNs))
         .containsExactly(

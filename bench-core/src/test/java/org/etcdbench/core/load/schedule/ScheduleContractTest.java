@@ -26,24 +26,24 @@ class ScheduleContractTest {
         .flatMap(arrival -> Loads.RATES.stream().map(rate -> Arguments.of(arrival, rate)));
   }
 
-  private static long end(Schedule schedule) {
+  private static long end(IndexedSchedule schedule) {
     return schedule.size().orElse(Schedule.MAX_REQUESTS);
   }
 
   /** The first indexes, and some around far powers of two where blocks of arrivals meet. */
-  private static LongStream indexes(Schedule schedule) {
+  private static LongStream indexes(IndexedSchedule schedule) {
     LongStream far =
         LongStream.of(16, 20, 30, 40, 49)
             .map(power -> 1L << power)
             .flatMap(index -> LongStream.range(index - 20, index + 20));
-    return LongStream.concat(LongStream.range(0, FIRST), far)
-        .filter(index -> index < end(schedule));
+    long end = end(schedule);
+    return LongStream.concat(LongStream.range(0, FIRST), far).filter(index -> index < end);
   }
 
   @ParameterizedTest
   @MethodSource("shapes")
   void isMonotonic(Arrival arrival, Rate rate) {
-    Schedule schedule = Loads.schedule(rate, arrival, SEED);
+    IndexedSchedule schedule = Loads.schedule(rate, arrival, SEED);
     long[] instants = indexes(schedule).map(schedule::intendedNs).toArray();
 
     assertThat(instants).isSorted().isNotEmpty();
@@ -53,10 +53,11 @@ class ScheduleContractTest {
   @ParameterizedTest
   @MethodSource("shapes")
   void theCursorMatchesIndexedAccess(Arrival arrival, Rate rate) {
-    Schedule schedule = Loads.schedule(rate, arrival, SEED);
+    IndexedSchedule schedule = Loads.schedule(rate, arrival, SEED);
     Cursor cursor = schedule.cursor();
 
-    for (long index = 0; index < Math.min(FIRST, end(schedule)); index++) {
+    long count = Math.min(FIRST, end(schedule));
+    for (long index = 0; index < count; index++) {
       assertThat(cursor.hasNext()).isTrue();
       assertThat(cursor.peekNs()).as("index %d", index).isEqualTo(schedule.intendedNs(index));
       cursor.advance();
@@ -65,41 +66,9 @@ class ScheduleContractTest {
 
   @ParameterizedTest
   @MethodSource("shapes")
-  void countsWhatIsDue(Arrival arrival, Rate rate) {
-    Schedule schedule = Loads.schedule(rate, arrival, SEED);
-
-    indexes(schedule)
-        .filter(index -> index % 10 == 0)
-        .map(schedule::intendedNs)
-        .flatMap(ns -> LongStream.of(ns, ns == Long.MAX_VALUE ? ns : ns + 1, ns / 2))
-        .forEach(ns -> countsWhatIsDueBefore(schedule, ns));
-  }
-
-  private static void countsWhatIsDueBefore(Schedule schedule, long ns) {
-    long due = schedule.dueBefore(ns);
-    assertThat(due).isBetween(0L, end(schedule));
-    if (due > 0) {
-      assertThat(schedule.intendedNs(due - 1)).isLessThan(ns);
-    }
-    if (due < end(schedule)) {
-      assertThat(schedule.intendedNs(due)).isGreaterThanOrEqualTo(ns);
-    }
-  }
-
-  @ParameterizedTest
-  @MethodSource("shapes")
-  void countsNothingBeforeTheBeginning(Arrival arrival, Rate rate) {
-    Schedule schedule = Loads.schedule(rate, arrival, SEED);
-
-    assertThat(schedule.dueBefore(0)).isZero();
-    assertThat(schedule.dueBefore(Long.MIN_VALUE)).isZero();
-  }
-
-  @ParameterizedTest
-  @MethodSource("shapes")
   void isTheSameForTheSameSeed(Arrival arrival, Rate rate) {
-    Schedule one = Loads.schedule(rate, arrival, SEED);
-    Schedule same = Loads.schedule(rate, arrival, SEED);
+    IndexedSchedule one = Loads.schedule(rate, arrival, SEED);
+    IndexedSchedule same = Loads.schedule(rate, arrival, SEED);
 
     assertThat(same.size()).isEqualTo(one.size());
     indexes(one)
@@ -109,12 +78,13 @@ class ScheduleContractTest {
   @ParameterizedTest
   @MethodSource("shapes")
   void isStripedOverGenerators(Arrival arrival, Rate rate) {
-    Schedule whole = Loads.schedule(rate, arrival, SEED);
+    IndexedSchedule whole = Loads.schedule(rate, arrival, SEED);
     int n = 7;
     List<Cursor> cursors = cursors(whole, n);
 
-    for (long index = 0; index < Math.min(FIRST, end(whole)); index++) {
-      Schedule share = whole.share((int) (index % n), n);
+    long count = Math.min(FIRST, end(whole));
+    for (long index = 0; index < count; index++) {
+      IndexedSchedule share = whole.share((int) (index % n), n);
       Cursor cursor = cursors.get((int) (index % n));
       assertThat(share.intendedNs(index / n)).isEqualTo(whole.intendedNs(index));
       assertThat(cursor.peekNs()).isEqualTo(whole.intendedNs(index));
@@ -122,31 +92,31 @@ class ScheduleContractTest {
     }
   }
 
-  private static List<Cursor> cursors(Schedule whole, int n) {
+  private static List<Cursor> cursors(IndexedSchedule whole, int n) {
     return LongStream.range(0, n).mapToObj(i -> whole.share((int) i, n).cursor()).toList();
   }
 
   @ParameterizedTest
   @MethodSource("shapes")
   void losesNoRequestToTheStripes(Arrival arrival, Rate rate) {
-    Schedule whole = Loads.schedule(rate, arrival, SEED);
+    IndexedSchedule whole = Loads.schedule(rate, arrival, SEED);
     long ns = whole.intendedNs(Math.min(FIRST, end(whole)) - 1);
     long due = 0;
     long size = 0;
     for (int i = 0; i < 3; i++) {
-      Schedule share = whole.share(i, 3);
+      IndexedSchedule share = whole.share(i, 3);
       due += share.dueBefore(ns);
-      size += share.size().orElse(0);
+      size += end(share);
     }
 
     assertThat(due).isEqualTo(whole.dueBefore(ns));
-    assertThat(size).isEqualTo(whole.size().orElse(0));
+    assertThat(size).isEqualTo(end(whole));
   }
 
   @Test
   void aShareCanBeSubdivided() {
-    Schedule whole = Loads.poisson(1000, SEED);
-    Schedule part = whole.share(1, 3).share(2, 4);
+    IndexedSchedule whole = Loads.poisson(1000, SEED);
+    IndexedSchedule part = whole.share(1, 3).share(2, 4);
 
     assertThat(part.intendedNs(5)).isEqualTo(whole.intendedNs(1 + 3 * (2 + 4 * 5)));
   }
@@ -154,7 +124,7 @@ class ScheduleContractTest {
   @ParameterizedTest
   @MethodSource("shapes")
   void endsWithItsPhases(Arrival arrival, Rate rate) {
-    Schedule schedule = Loads.schedule(rate, arrival, SEED);
+    IndexedSchedule schedule = Loads.schedule(rate, arrival, SEED);
     if (rate instanceof Rate.Phases phases) {
       long size = schedule.size().orElseThrow();
       Cursor cursor = schedule.cursor();
@@ -175,11 +145,10 @@ class ScheduleContractTest {
   @ParameterizedTest
   @MethodSource("shapes")
   void rejectsOutOfRangeAccess(Arrival arrival, Rate rate) {
-    Schedule schedule = Loads.schedule(rate, arrival, SEED);
+    IndexedSchedule schedule = Loads.schedule(rate, arrival, SEED);
 
-    assertThatThrownBy(() -> schedule.intendedNs(-1)).isInstanceOf(IndexOutOfBoundsException.class);
     assertThatThrownBy(() -> schedule.intendedNs(end(schedule)))
-        .isInstanceOf(IndexOutOfBoundsException.class);
+        .isInstanceOf(NoSuchElementException.class);
     assertThatThrownBy(() -> schedule.share(3, 3))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("generator must be 0..2, got: 3");
@@ -191,7 +160,7 @@ class ScheduleContractTest {
   @ParameterizedTest
   @MethodSource("shapes")
   void walksWithoutAllocating(Arrival arrival, Rate rate) {
-    Schedule schedule = Loads.schedule(rate, arrival, SEED);
+    IndexedSchedule schedule = Loads.schedule(rate, arrival, SEED);
     Cursor cursor = schedule.cursor();
     long steps = Math.min(50_000, end(schedule));
     Runnable walk =
