@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
+import org.etcdbench.report.stats.Interval;
+import org.etcdbench.report.stats.LogEstimate;
 import org.etcdbench.report.stats.RatioEstimate;
 
 /** Formats the results of the paired benchmark. */
@@ -31,7 +33,7 @@ final class PairedTable {
     return new Grid(2, head(), rows);
   }
 
-  /** The first client's ratios to h2load, with confidence intervals after six rounds. */
+  /** The first client's ratios to h2load, with confidence intervals. */
   Grid intervals(List<Cell> cells) {
     return new Grid(
         1,
@@ -49,12 +51,13 @@ final class PairedTable {
   }
 
   private String interval(Cell cell, ToDoubleFunction<Sample> value) {
+    if (samples.of(cell, clients.get(0)).size() < LogEstimate.MIN_RUNS) {
+      return "-";
+    }
     RatioEstimate ratio = samples.toH2load(cell, clients.get(0), value);
-    return format("%.2f", ratio.ratio())
-        + ratio
-            .interval95()
-            .map(sure -> format(" (%.2f", sure.low()) + format(" to %.2f)", sure.high()))
-            .orElse("");
+    Interval sure = ratio.interval95().orElseThrow();
+    return String.format(
+        Locale.ROOT, "%.2f (%.2f to %.2f)", ratio.ratio(), sure.low(), sure.high());
   }
 
   private List<String> head() {

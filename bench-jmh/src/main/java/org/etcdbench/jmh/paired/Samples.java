@@ -43,9 +43,9 @@ final class Samples {
     return median(ratios);
   }
 
-  /** A client's ratio to h2load, round by round. */
+  /** A client's ratio to h2load, from at least two rounds. */
   RatioEstimate toH2load(Cell cell, String client, ToDoubleFunction<Sample> value) {
-    return RatioEstimate.paired(
+    return RatioEstimate.trimmed(
         of(cell, H2loadPeer.NAME).stream().mapToDouble(value).toArray(),
         of(cell, client).stream().mapToDouble(value).toArray());
   }

@@ -177,7 +177,7 @@ public final class SamplingBenchmark {
       ToDoubleFunction<Observation> value) {
     double[] base = without.stream().mapToDouble(value).toArray();
     double[] other = with.stream().mapToDouble(value).toArray();
-    RatioEstimate estimate = RatioEstimate.paired(base, other);
+    RatioEstimate estimate = RatioEstimate.trimmed(base, other);
     System.out.printf(
         Locale.ROOT,
         "%-6s without " + form + ", with " + form + ": %.4fx (%.4f to %.4f)%n",

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The estimated ratio between the scores of two groups.
  *
- * <p>{@link #ofFigures} adds a Student t interval to the quotient of two printed figures. The other
- * factories use ranks: the Hodges-Lehmann estimate on logarithms (1963) with its exact interval
- * (Moses; Bauer 1972) and the exact p of the rank test, or the normal approximation above 100
- * scores. See docs/reference/method.md.
+ * <p>{@link #ofFigures} adds a Student t interval to the quotient of two printed figures, and
+ * {@link #trimmed} is for pairs. The other factories use ranks: the Hodges-Lehmann estimate on
+ * logarithms (1963) with its exact interval (Moses; Bauer 1972) and the exact p of the rank test,
+ * or the normal approximation above 100 scores. See docs/reference/method.md.
  *
  * @param baseSize the number of base scores, at least 1
  * @param size the number of scores in the other group, at least 1
@@ -104,39 +104,6 @@ public record RatioEstimate(
   }
 
   /**
-   * Estimates the ratio from interleaved runs, paired by index.
-   *
-   * @throws IllegalArgumentException as {@link #unpaired}, or if the groups differ in size
-   */
-  public static RatioEstimate paired(double[] base, double[] other) {
-    if (base.length != other.length) {
-      throw new IllegalArgumentException(
-          "both sides must have the same number of paired scores, got: "
-              + base.length
-              + ", "
-              + other.length);
-    }
-    double[] a = logarithms(base);
-    double[] b = logarithms(other);
-    int n = a.length;
-    double[] differences = new double[n];
-    Arrays.setAll(differences, i -> b[i] - a[i]);
-    double[] walsh = walshAverages(differences);
-    SumDistribution without = SignedRank.withoutTies(n);
-    long larger = Arrays.stream(differences).filter(d -> d > 0).count();
-    long equal = Arrays.stream(differences).filter(d -> d == 0).count();
-    return new RatioEstimate(
-        Design.PAIRED,
-        n,
-        n,
-        Math.exp(Median.of(walsh)),
-        interval(walsh, w -> without.upTo(2 * w)),
-        SignedRank.twoSided(differences),
-        (larger + equal / 2.0) / n,
-        null);
-  }
-
-  /**
    * The quotient of two figures, with a t interval on the logarithms of the scores behind them.
    * There is an interval from {@link LogEstimate#MIN_RUNS} scores per side.
    *
@@ -202,17 +169,6 @@ public record RatioEstimate(
         logs.pBeyond(1),
         (1 + meanSignOfPairs(base, other)) / 2,
         logs);
-  }
-
-  /** Returns the sorted means of all pairs, including each value paired with itself. */
-  static double[] walshAverages(double[] differences) {
-    DoubleStream.Builder averages = DoubleStream.builder();
-    for (int i = 0; i < differences.length; i++) {
-      for (int j = i; j < differences.length; j++) {
-        averages.add((differences[i] + differences[j]) / 2);
-      }
-    }
-    return averages.build().sorted().toArray();
   }
 
   /** Returns the same ratio with the outcome of another significance test. */

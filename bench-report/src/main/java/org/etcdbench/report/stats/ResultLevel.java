@@ -2,6 +2,7 @@ package org.etcdbench.report.stats;
 
 import java.util.List;
 import java.util.OptionalDouble;
+import java.util.stream.DoubleStream;
 import org.etcdbench.core.util.Median;
 
 /**
@@ -22,8 +23,19 @@ record ResultLevel(double log, int runs, double ofRuns) {
   static ResultLevel of(List<Double> scores) {
     double[] logs = RatioEstimate.logarithms(scores.stream().mapToDouble(s -> s).toArray());
     double deviation = logs.length == 1 ? 0 : Sample.of(logs).standardDeviation();
-    double log = Median.of(RatioEstimate.walshAverages(logs));
+    double log = Median.of(walshAverages(logs));
     return new ResultLevel(log, logs.length, deviation * deviation);
+  }
+
+  /** Returns the sorted means of all pairs, including each value paired with itself. */
+  private static double[] walshAverages(double[] values) {
+    DoubleStream.Builder averages = DoubleStream.builder();
+    for (int i = 0; i < values.length; i++) {
+      for (int j = i; j < values.length; j++) {
+        averages.add((values[i] + values[j]) / 2);
+      }
+    }
+    return averages.build().sorted().toArray();
   }
 
   /** The variance between runs; empty for a single run. */

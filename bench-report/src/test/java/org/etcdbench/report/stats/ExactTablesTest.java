@@ -9,7 +9,6 @@ import java.util.stream.IntStream;
 import org.apache.commons.statistics.inference.ContinuityCorrection;
 import org.apache.commons.statistics.inference.MannWhitneyUTest;
 import org.apache.commons.statistics.inference.PValueMethod;
-import org.apache.commons.statistics.inference.WilcoxonSignedRankTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,16 +45,6 @@ class ExactTablesTest {
     assertThat(2 * distribution.upTo(least + 2 * (critical + 1))).isGreaterThan(0.05);
   }
 
-  /** Critical values of W, two-sided 5 %: Wilcoxon, Katti and Wilcox 1970. */
-  @ParameterizedTest
-  @CsvSource({"6,0", "7,2", "8,3", "9,5", "10,8", "12,13", "15,25", "20,52", "25,89"})
-  void signedRanksHaveTheCriticalValuesOfTheTables(int n, int critical) {
-    SumDistribution distribution = SignedRank.withoutTies(n);
-
-    assertThat(2 * distribution.upTo(2 * critical)).isLessThanOrEqualTo(0.05);
-    assertThat(2 * distribution.upTo(2 * (critical + 1))).isGreaterThan(0.05);
-  }
-
   @Test
   void thePOfIndependentRunsIsThatOfTheLibrary() {
     MannWhitneyUTest oracle = MannWhitneyUTest.withDefaults().with(PValueMethod.EXACT);
@@ -69,22 +58,6 @@ class ExactTablesTest {
       assertThat(ours.p()).isCloseTo(theirs.getPValue(), within(EXACT));
       assertThat(ours.superiority())
           .isCloseTo(theirs.getStatistic() / (base.length * other.length), within(EXACT));
-    }
-  }
-
-  @Test
-  void thePOfPairsIsThatOfTheLibrary() {
-    WilcoxonSignedRankTest oracle = WilcoxonSignedRankTest.withDefaults().with(PValueMethod.EXACT);
-
-    for (int i = 0; i < 200; i++) {
-      int pairs = 2 + random.nextInt(20);
-      double[] base = scores(pairs, 1);
-      double[] other = scores(pairs, 1.03);
-      double[] differences = new double[pairs];
-      Arrays.setAll(differences, k -> Math.log(other[k]) - Math.log(base[k]));
-
-      assertThat(RatioEstimate.paired(base, other).p())
-          .isCloseTo(oracle.test(differences).getPValue(), within(EXACT));
     }
   }
 
@@ -103,24 +76,6 @@ class ExactTablesTest {
 
       assertThat(RatioEstimate.unpaired(base, other).p())
           .isCloseTo(oracle.test(other, base).getPValue(), within(1e-9));
-    }
-  }
-
-  @Test
-  void thePOfManyPairsIsTheApproximationOfTheLibrary() {
-    WilcoxonSignedRankTest oracle =
-        WilcoxonSignedRankTest.withDefaults()
-            .with(PValueMethod.ASYMPTOTIC)
-            .with(ContinuityCorrection.ENABLED);
-
-    for (int pairs : new int[] {101, 1000}) {
-      double[] base = scores(pairs, 1);
-      double[] other = scores(pairs, 1.005);
-      double[] differences = new double[pairs];
-      Arrays.setAll(differences, k -> Math.log(other[k]) - Math.log(base[k]));
-
-      assertThat(RatioEstimate.paired(base, other).p())
-          .isCloseTo(oracle.test(differences).getPValue(), within(1e-9));
     }
   }
 

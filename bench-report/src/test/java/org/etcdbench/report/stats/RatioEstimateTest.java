@@ -28,21 +28,6 @@ class RatioEstimateTest {
     assertThat(Math.log(estimate.ratio())).isCloseTo(-0.305, within(1e-9));
   }
 
-  /** Depression factors of nine patients: Hollander and Wolfe 1973, p. 29 and 36. */
-  @Test
-  void agreesWithATextbookOnPairs() {
-    double[] base = exp(1.83, 0.50, 1.62, 2.48, 1.68, 1.88, 1.55, 3.06, 1.30);
-    double[] other = exp(0.878, 0.647, 0.598, 2.05, 1.06, 1.29, 1.06, 3.14, 1.29);
-
-    RatioEstimate estimate = RatioEstimate.paired(base, other);
-
-    assertThat(estimate.p()).isCloseTo(0.03906, within(5e-6));
-    assertThat(Math.log(estimate.ratio())).isCloseTo(-0.46, within(1e-9));
-    Interval interval = estimate.interval95().orElseThrow();
-    assertThat(Math.log(interval.low())).isCloseTo(-0.786, within(1e-9));
-    assertThat(Math.log(interval.high())).isCloseTo(-0.010, within(1e-9));
-  }
-
   private static double[] exp(double... logarithms) {
     return Arrays.stream(logarithms).map(Math::exp).toArray();
   }
@@ -72,12 +57,10 @@ class RatioEstimateTest {
   }
 
   @Test
-  void threeRunsASideAndFivePairsAllowNoInterval() {
+  void threeRunsASideAllowNoInterval() {
     double[] three = {1, 1.01, 1.02};
-    double[] five = {1, 1.01, 1.02, 1.03, 1.04};
 
     assertThat(RatioEstimate.unpaired(three, new double[] {2, 2.1, 2.2}).interval95()).isEmpty();
-    assertThat(RatioEstimate.paired(five, new double[] {2, 2, 2, 2, 2}).interval95()).isEmpty();
   }
 
   @Test
@@ -113,8 +96,6 @@ class RatioEstimateTest {
 
     assertThat(RatioEstimate.unpaired(same, same).p()).isEqualTo(1);
     assertThat(RatioEstimate.unpaired(same, same).superiority()).isEqualTo(0.5);
-    assertThat(RatioEstimate.paired(same, same).p()).isEqualTo(1);
-    assertThat(RatioEstimate.paired(same, same).ratio()).isEqualTo(1);
   }
 
   @ParameterizedTest
@@ -126,16 +107,12 @@ class RatioEstimateTest {
     assertThatThrownBy(() -> RatioEstimate.unpaired(good, bad))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("scores must be positive numbers, got: " + score);
-    assertThatThrownBy(() -> RatioEstimate.paired(bad, good))
-        .isInstanceOf(IllegalArgumentException.class);
   }
 
   @Test
-  void noScoresAndUnequalPairsAreErrors() {
+  void noScoresAreAnError() {
     assertThatThrownBy(() -> RatioEstimate.unpaired(new double[0], new double[] {1}))
         .hasMessageContaining("at least one score");
-    assertThatThrownBy(() -> RatioEstimate.paired(new double[] {1, 2}, new double[] {1}))
-        .hasMessageContaining("got: 2, 1");
   }
 
   /** Simulates 4000 experiments with a fixed seed, for a sampling error within 1%. */
