@@ -92,6 +92,8 @@ public final class CapacityBenchmark {
       return new Benchmark.End(result(startedAt, Status.COMPLETE), null);
     } catch (ClusterException | InterruptedException e) {
       return Failures.end(e, status -> result(startedAt, status));
+    } catch (OutOfMemoryError e) {
+      return Failures.end(OutOfMemory.failure(e), status -> result(startedAt, status));
     }
   }
 

@@ -33,6 +33,7 @@ import org.etcdbench.core.run.benchmark.Failures;
 import org.etcdbench.core.run.checks.ClusterEdges;
 import org.etcdbench.core.run.checks.ClusterFindings;
 import org.etcdbench.core.run.guard.GuardMonitor;
+import org.etcdbench.core.run.guard.OutOfMemory;
 import org.etcdbench.core.run.guard.RunGuards;
 import org.etcdbench.core.run.prefill.InitialData;
 import org.etcdbench.core.run.prefill.KeySet;
@@ -161,6 +162,8 @@ final class DisturbedRun {
       return new Benchmark.End(result(startedAt, Status.COMPLETE), null);
     } catch (ClusterException | InterruptedException e) {
       return Failures.end(e, status -> result(startedAt, status));
+    } catch (OutOfMemoryError e) {
+      return Failures.end(OutOfMemory.failure(e), status -> result(startedAt, status));
     }
   }
 

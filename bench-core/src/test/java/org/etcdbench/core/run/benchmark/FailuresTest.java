@@ -27,9 +27,7 @@ import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 
 class FailuresTest {
-  @Test
-  @QuickSystemTest
-  void anInterruptedSearchKeepsItsAnswerAndItsStatusIfTheCleanupFails() {
+  private static Benchmark.End search(Scripted clusters, CapacityListener listener) {
     Scenario test =
         Scenarios.put(
             3,
@@ -40,6 +38,32 @@ class FailuresTest {
             new IterationLength.Time(Duration.ofSeconds(1)));
     CapacityPlan plan =
         new CapacityPlan(Plans.of(1, test), List.of(Slo.parse("put.p50<5s")), Effort.QUICK, 20.0);
+    return new CapacityBenchmark(
+            plan,
+            Plans.session("test-id", clusters, "1.2.3", Time.SYSTEM, new LineRecorder()),
+            listener)
+        .run();
+  }
+
+  @Test
+  void aSearchEndsWithAResultIfMemoryRunsOutBeforeItHasACluster() {
+    CapacityListener failing =
+        new CapacityListener() {
+          @Override
+          public void searchStarted(Scenario scenario, int position, int total) {
+            throw new OutOfMemoryError("Java heap space");
+          }
+        };
+
+    Benchmark.End end = search(new Scripted(100, ""), failing);
+
+    assertThat(end.result().status()).isEqualTo(Status.FAILED);
+    assertThat(end.failure()).containsOnlyOnce("-Xmx");
+  }
+
+  @Test
+  @QuickSystemTest
+  void anInterruptedSearchKeepsItsAnswerAndItsStatusIfTheCleanupFails() {
     Scripted clusters = new Scripted(100, "", cluster -> cluster.cannotBeTidied("its keys stay"));
     CapacityListener interrupting =
         new CapacityListener() {
@@ -49,12 +73,7 @@ class FailuresTest {
           }
         };
 
-    Benchmark.End end =
-        new CapacityBenchmark(
-                plan,
-                Plans.session("test-id", clusters, "1.2.3", Time.SYSTEM, new LineRecorder()),
-                interrupting)
-            .run();
+    Benchmark.End end = search(clusters, interrupting);
 
     assertThat(end.result().searches())
         .extracting(CapacityResult::end)
