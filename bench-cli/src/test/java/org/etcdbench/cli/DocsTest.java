@@ -43,6 +43,8 @@ import picocli.CommandLine.Model.OptionSpec;
  * table. {@code reports} and {@code nightly.csv} are output paths.
  */
 class DocsTest {
+  private static final CommandLine PARSER = commandLine();
+
   /** One client and a fixed request count, so Little's law holds even on a busy machine. */
   private static final Map<String, String> SHORT =
       Map.of(
@@ -149,7 +151,7 @@ class DocsTest {
   void doesWhatTheDocumentsTellToType(DocLines.Call call) throws IOException {
     List<String> args = call.args().stream().map(DocsTest::resolved).toList();
     if (args.contains("--hosts")) {
-      commandLine().parseArgs(HostOptions.keepingFileNames(args.toArray(String[]::new)));
+      PARSER.parseArgs(HostOptions.keepingFileNames(args.toArray(String[]::new)));
     } else if (args.get(0).equals("benchmark")) {
       CliRun.runBare(
               Stream.concat(args.stream(), Stream.of("--print-profile")).toArray(String[]::new))
@@ -159,10 +161,10 @@ class DocsTest {
         || args.contains("--endpoints")
         || (args.get(0).equals("diagnose") && args.contains("--prometheus"))) {
       // integration tests run these commands on real members
-      commandLine().parseArgs(args.toArray(String[]::new));
+      PARSER.parseArgs(args.toArray(String[]::new));
     } else if (args.get(0).equals("predict") && !args.get(1).contains("reference")) {
       // loopback results have no member metrics to predict from
-      commandLine().parseArgs(args.toArray(String[]::new));
+      PARSER.parseArgs(args.toArray(String[]::new));
     } else if (args.get(0).equals("compare") && args.contains("db-size")) {
       // loopback results have no database
       CliRun.runBare(args.toArray(String[]::new)).endsWith(ExitCode.NOT_COMPARABLE);
@@ -176,7 +178,7 @@ class DocsTest {
     } else if (!args.get(0).equals("run")) {
       CliRun.runBare(args.toArray(String[]::new)).endsWith(ExitCode.OK);
     } else if (args.contains("--resume")) {
-      commandLine().parseArgs(args.toArray(String[]::new));
+      PARSER.parseArgs(args.toArray(String[]::new));
     } else {
       Assumptions.assumeTrue(OS.LINUX.isCurrentOs() || !args.contains("regression"), "needs Linux");
       List<String> dry = new ArrayList<>(args);
