@@ -31,7 +31,7 @@ import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.MemberStatus;
-import org.etcdbench.core.run.benchmark.Growth;
+import org.etcdbench.core.run.benchmark.WriteForecast;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.util.Median;
 import org.etcdbench.core.util.Units;
@@ -170,7 +170,7 @@ record ExistingMembers(
             safety.keepKeys(),
             safety.allowed(),
             safety.hashUpToBytes(),
-            Growth.of(job.writes()).bytes(),
+            WriteForecast.foreseenBytes(job.writes()),
             RunRefusedException.checked(() -> VersionPrefix.parse(job.plan().etcdVersion())),
             readOnlyKey.orElse(null));
     if (!safety.keepKeys() && readOnlyKey.isEmpty()) {

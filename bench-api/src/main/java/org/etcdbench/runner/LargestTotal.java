@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.etcdbench.cluster.GrowthAdvice;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.result.Invocation;
-import org.etcdbench.core.run.benchmark.Growth;
+import org.etcdbench.core.run.benchmark.WriteForecast;
 import org.etcdbench.core.run.guard.ScenarioWrites;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
@@ -74,7 +74,7 @@ record LargestTotal(Plan plan, String option) implements GrowthAdvice {
    */
   private boolean fits(long total, double roomBytes) {
     List<Scenario> tests = plan.scenarios().stream().map(test -> withTotal(test, total)).toList();
-    long growth = Growth.of(plan.with(tests)).bytes();
+    long growth = WriteForecast.foreseenBytes(plan.with(tests));
     double reserve = tests.stream().mapToDouble(test -> reserve(test, total)).max().orElse(0);
     return growth + reserve <= roomBytes;
   }

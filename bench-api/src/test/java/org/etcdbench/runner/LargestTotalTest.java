@@ -8,7 +8,7 @@ import java.util.Set;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.result.Invocation;
-import org.etcdbench.core.run.benchmark.Growth;
+import org.etcdbench.core.run.benchmark.WriteForecast;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,7 +55,7 @@ class LargestTotalTest {
   void theTotalNearlyFillsTheRoomWithAllRunsAndReplacements(int runs) {
     long total = total(plan(runs, closed("put", 1, HUGE)));
 
-    assertThat(Growth.of(plan(runs, closed("put", 1, total))).bytes())
+    assertThat(WriteForecast.foreseenBytes(plan(runs, closed("put", 1, total))))
         .isBetween(ROOM_BYTES * 9 / 10, ROOM_BYTES);
   }
 

@@ -122,21 +122,13 @@ public interface Cluster extends AutoCloseable {
    * Deletes the run's keys from an existing cluster and performs the allowed maintenance. Call this
    * before {@link #close}, and repeat it only if interrupted. Managed clusters need no cleanup.
    *
+   * @param hurry whether to wait only briefly for unresponsive members, as after an interrupt
    * @return messages about maintenance performed or left to the operator
    * @throws ClusterException if keys remain or may reappear; a {@link LeftBehindException} if
    *     maintenance was still performed
    */
-  default List<String> tidy() throws ClusterException, InterruptedException {
-    return List.of();
-  }
-
-  /**
-   * Like {@link #tidy()}, optionally with shorter waits.
-   *
-   * @param hurry whether to wait only briefly for unresponsive members, as after an interrupt
-   */
   default List<String> tidy(boolean hurry) throws ClusterException, InterruptedException {
-    return tidy();
+    return List.of();
   }
 
   /** Closes the connections, and stops the members if they are managed. */

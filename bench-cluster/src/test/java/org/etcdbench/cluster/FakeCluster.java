@@ -266,7 +266,7 @@ public final class FakeCluster implements Cluster, ControlPlane {
   }
 
   @Override
-  public List<String> tidy() throws ClusterException {
+  public List<String> tidy(boolean hurry) throws ClusterException {
     tidying.run();
     String reason = untidy;
     if (reason != null) {

@@ -80,7 +80,7 @@ class LiveSearchesTest {
     time.advance(Duration.ofSeconds(170));
 
     searches.trialStarted(
-        new Proposal(750, TRIAL, TRIAL, TrialReason.CONFIRM), new Bounds(null, null, List.of()));
+        new Proposal(750, TRIAL, TRIAL, TrialReason.CONFIRM), new Bounds(null, null));
 
     assertThat(screenAfter(Duration.ZERO)).contains("00:03:40 left", "750/s");
   }

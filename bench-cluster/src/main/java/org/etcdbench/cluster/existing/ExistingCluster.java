@@ -146,11 +146,6 @@ final class ExistingCluster extends ConnectedCluster implements AwaitsMembers, D
   }
 
   @Override
-  public List<String> tidy() throws ClusterException, InterruptedException {
-    return tidy(false);
-  }
-
-  @Override
   public List<String> tidy(boolean hurry) throws ClusterException, InterruptedException {
     if (settings.readOnly()) {
       return List.of();

@@ -3,7 +3,6 @@ package org.etcdbench.cluster.metrics;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Parses the part of a sample line after the metric name. Single use. */
 final class SampleLine {
@@ -30,12 +29,14 @@ final class SampleLine {
     skipBlanks();
     double value = value(word());
     skipBlanks();
-    Long timestampMs = at == line.length() ? null : timestamp(word());
+    if (at < line.length() && !WHOLE.matcher(word()).matches()) {
+      throw problem("not a timestamp in milliseconds");
+    }
     skipBlanks();
     if (at < line.length()) {
       throw problem("unexpected text after the sample");
     }
-    return new Sample(name, labels, value, timestampMs);
+    return new Sample(name, labels, value);
   }
 
   private Map<String, String> labels() throws PageFormatException {
@@ -130,13 +131,6 @@ final class SampleLine {
       }
     }
     throw problem("not a number");
-  }
-
-  private @Nullable Long timestamp(String word) throws PageFormatException {
-    if (!WHOLE.matcher(word).matches()) {
-      throw problem("not a timestamp in milliseconds");
-    }
-    return Long.valueOf(word);
   }
 
   private void skipBlanks() {

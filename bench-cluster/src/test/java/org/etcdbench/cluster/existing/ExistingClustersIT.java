@@ -134,7 +134,7 @@ class ExistingClustersIT {
       prefill(opened, 250);
       assertThat(raw.get(opened.keyPrefix() + "0")).containsExactly("value");
 
-      assertThat(opened.tidy()).isEmpty();
+      assertThat(opened.tidy(/* hurry= */ false)).isEmpty();
     }
     requireForeignKeysOnly();
   }
@@ -481,7 +481,7 @@ class ExistingClustersIT {
         EtcdProcesses.pause(EtcdProcesses.member(workRoot, leader));
         long startedNs = Time.SYSTEM.nanoTime();
 
-        opened.tidy();
+        opened.tidy(/* hurry= */ false);
 
         assertThat(Duration.ofNanos(Time.SYSTEM.nanoTime() - startedNs))
             .isLessThan(Duration.ofSeconds(30));

@@ -34,12 +34,11 @@ class TextFormatTest {
                 c \tNaN
                 """))
         .containsExactly(
-            new Sample("a_total", Map.of(), 3, null),
-            new Sample(
-                "a_total", Map.of("code", "200", "method", "a\"b\\c\nd"), 1.5e9, 1395066363000L),
-            new Sample("b", Map.of("le", "+Inf"), Double.POSITIVE_INFINITY, null),
-            new Sample("b", Map.of(), Double.NEGATIVE_INFINITY, null),
-            new Sample("c", Map.of(), Double.NaN, null));
+            new Sample("a_total", Map.of(), 3),
+            new Sample("a_total", Map.of("code", "200", "method", "a\"b\\c\nd"), 1.5e9),
+            new Sample("b", Map.of("le", "+Inf"), Double.POSITIVE_INFINITY),
+            new Sample("b", Map.of(), Double.NEGATIVE_INFINITY),
+            new Sample("c", Map.of(), Double.NaN));
   }
 
   @ParameterizedTest

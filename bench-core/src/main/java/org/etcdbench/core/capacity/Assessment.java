@@ -39,7 +39,6 @@ final class Assessment {
       }
     }
     RateEvidence holds = null;
-    List<RateEvidence> undecided = new ArrayList<>();
     for (int i = 0; i < steady.size(); i++) {
       if (fails != null && steady.get(i).perSec() >= fails.perSec()) {
         break;
@@ -47,12 +46,9 @@ final class Assessment {
       // one overload may be chance, but so may the pass that followed it
       if (verdicts.get(i) == TrialVerdict.HOLDS && steady.get(i).overloads() == 0) {
         holds = steady.get(i);
-        undecided.clear();
-      } else {
-        undecided.add(steady.get(i));
       }
     }
-    return new Bounds(holds, fails, undecided);
+    return new Bounds(holds, fails);
   }
 
   private List<TrialVerdict> verdicts(List<RateEvidence> rates) {

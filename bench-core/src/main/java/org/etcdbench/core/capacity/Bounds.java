@@ -1,7 +1,5 @@
 package org.etcdbench.core.capacity;
 
-import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -10,14 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param holds the highest passing rate below all failing ones; null if unknown
  * @param fails the lowest failing rate; null if unknown
- * @param undecided the rates in between, which have too little evidence
  */
-public record Bounds(
-    @Nullable RateEvidence holds, @Nullable RateEvidence fails, List<RateEvidence> undecided) {
-  public Bounds {
-    Objects.requireNonNull(undecided, "undecided is null");
-    undecided = List.copyOf(undecided);
-  }
+public record Bounds(@Nullable RateEvidence holds, @Nullable RateEvidence fails) {
 
   /** Returns the highest passing rate, if known. */
   public Optional<RateEvidence> lower() {

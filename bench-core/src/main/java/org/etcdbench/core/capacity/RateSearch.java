@@ -196,20 +196,16 @@ public final class RateSearch implements Search {
     Optional<Double> limit = fit.map(it -> it.quantile(0.5));
     RateEvidence holds = null;
     RateEvidence fails = null;
-    List<RateEvidence> undecided = new ArrayList<>();
     for (RateEvidence rate : rates.values()) {
       double perSec = rate.perSec();
       if (passed(perSec) && perSec <= limit.orElse(perSec)) {
         holds = rate;
-        undecided.clear();
       } else if (has(perSec, TrialVerdict.FAILS) && perSec > limit.orElse(0.0)) {
         fails = rate;
         break;
-      } else {
-        undecided.add(rate);
       }
     }
-    return new Bounds(holds, fails, undecided);
+    return new Bounds(holds, fails);
   }
 
   private boolean passed(double perSec) {

@@ -99,7 +99,7 @@ class LeftoverKeysIT {
         resumed = CompletableFuture.runAsync(() -> EtcdProcesses.resume(process), SOON);
       }
 
-      assertThat(opened.tidy()).isEmpty();
+      assertThat(opened.tidy(/* hurry= */ false)).isEmpty();
 
       resumed.get(10, TimeUnit.SECONDS);
       assertThat(raw.count()).isZero();
@@ -176,7 +176,7 @@ class LeftoverKeysIT {
       assertThat(told).contains("removed 2 keys under " + over + ", left by a run that has ended");
       assertThat(raw.count()).isEqualTo(5);
       assertThat(raw.under(over)).isEmpty();
-      assertThat(running.tidy()).isEmpty();
+      assertThat(running.tidy(/* hurry= */ false)).isEmpty();
     } finally {
       raw.deleteAll();
     }
@@ -209,7 +209,7 @@ class LeftoverKeysIT {
           .prefill(count, i -> bytes(prefix + String.format("%05000d", i)), i -> bytes("value"));
       assertThat(raw.count()).isEqualTo(count);
 
-      assertThat(opened.tidy()).isEmpty();
+      assertThat(opened.tidy(/* hurry= */ false)).isEmpty();
 
       assertThat(raw.count()).isZero();
     }

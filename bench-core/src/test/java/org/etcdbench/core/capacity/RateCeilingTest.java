@@ -65,7 +65,7 @@ class RateCeilingTest {
   @Test
   void blamesTheGeneratorIfItCanTestNoRate() {
     assertThat(run(1000, 0, this::saturated).end()).isEqualTo(End.GENERATOR);
-    assertThat(search.bounds()).isEqualTo(new Bounds(null, null, List.of()));
+    assertThat(search.bounds()).isEqualTo(new Bounds(null, null));
   }
 
   @Test

@@ -150,7 +150,7 @@ class AccessIT {
           assertThat(Answer.to(connection, inside).outcome()).isEqualTo(Outcome.OK);
         }
       }
-      opened.tidy();
+      opened.tidy(/* hurry= */ false);
     }
   }
 

@@ -30,13 +30,13 @@ public record LogAnswer(
   }
 
   /** One cause, with its evidence and advice. */
-  public record Diagnosis(LogCause cause, String title, String evidence, String advice) {}
+  public record Diagnosis(LogCause cause, String evidence, String advice) {}
 
   public static LogAnswer of(LogAnalysis logs) {
     List<Diagnosis> diagnoses =
         logs.causes().stream()
             .map(cause -> CauseText.of(cause, logs))
-            .map(text -> new Diagnosis(text.cause(), text.title(), text.evidence(), text.advice()))
+            .map(text -> new Diagnosis(text.cause(), text.evidence(), text.advice()))
             .toList();
     return new LogAnswer(
         LogProblems.headline(logs)

@@ -58,7 +58,7 @@ record SpeedsSection(MemberSpeeds speeds, Optional<QuorumWait> quorumWait) {
           .map(value -> List.of(new BarChart.Bar(series, value, null)))
           .ifPresent(bars -> groups.add(new BarChart.Group(name(member), bars)));
     }
-    return Figure.of(new BarChart(title, Unit.MS, groups, BarChart.Scaling.TOGETHER), id);
+    return Figure.of(new BarChart(title, Unit.MS, groups), id);
   }
 
   /** Empty without members. */

@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param groups from top to bottom; may be empty
  */
-public record BarChart(String title, Unit unit, List<Group> groups, Scaling scaling)
-    implements Chart {
+public record BarChart(String title, Unit unit, List<Group> groups) implements Chart {
   private static final double TOP = 4;
   private static final double BAR = 13;
   private static final double STEP = 18;
@@ -22,14 +21,6 @@ public record BarChart(String title, Unit unit, List<Group> groups, Scaling scal
   private static final double MAX_NAME = 110;
   private static final double GAP = 12;
 
-  /** Whether groups share a scale. */
-  public enum Scaling {
-    /** All bars share one axis. */
-    TOGETHER,
-    /** Each group is scaled so that its longest bar fills the width. */
-    BY_GROUP
-  }
-
   /** A labeled group of bars. */
   public record Group(String label, List<Bar> bars) {
     public Group {
@@ -38,14 +29,6 @@ public record BarChart(String title, Unit unit, List<Group> groups, Scaling scal
 
     private double height() {
       return Math.max(bars.size() * STEP, 2 * STEP);
-    }
-
-    private double largest() {
-      return bars.stream()
-          .mapToDouble(BarChart::end)
-          .filter(Double::isFinite)
-          .max()
-          .orElse(Double.NaN);
     }
   }
 
@@ -112,16 +95,12 @@ public record BarChart(String title, Unit unit, List<Group> groups, Scaling scal
     double height = groups.stream().mapToDouble(Group::height).sum();
     double bottom = TOP + Math.max(STEP, height + (BETWEEN + labelHeight) * groups.size());
     Frame frame = new Frame(groupWidth + nameWidth + 2 * GAP, TOP, width - valueWidth, bottom);
-    boolean together = scaling == Scaling.TOGETHER;
-    Svg svg = Svg.of(this, id, width, bottom + (together ? BELOW : 0));
-    Scale all = scale(bars(), frame);
-    if (together) {
-      new Axes(svg, frame).bottom(all, unit.ticks(all));
-    }
+    Svg svg = Svg.of(this, id, width, bottom + BELOW);
+    Scale scale = scale(bars(), frame);
+    new Axes(svg, frame).bottom(scale, unit.ticks(scale));
     double y = TOP + BETWEEN / 2;
     for (Group group : groups) {
       y += labelHeight;
-      Scale scale = together ? all : ofGroup(svg, group, y, frame);
       if (narrow) {
         svg.label(0, y - 4, TextWidth.cut(group.label(), width, Svg.FONT));
       } else {
@@ -150,15 +129,6 @@ public record BarChart(String title, Unit unit, List<Group> groups, Scaling scal
     DoubleStream ends = bars.stream().mapToDouble(BarChart::end);
     int most = (int) Math.max(3, frame.width() / 70);
     return Scale.fromZero(ends, frame.left(), frame.right(), most);
-  }
-
-  /** Draws a group's baseline and returns its own scale. */
-  private static Scale ofGroup(Svg svg, Group group, double y, Frame frame) {
-    double bottom = y + group.height();
-    svg.path(Svg.vertical(frame.left(), y, bottom));
-    svg.ink(Ink.AXIS).stroked(1).end();
-    double largest = group.largest();
-    return Scale.exact(0, largest > 0 ? largest : 1, frame.left(), frame.right(), 1);
   }
 
   private static double end(Bar bar) {

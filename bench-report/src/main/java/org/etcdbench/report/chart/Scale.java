@@ -67,11 +67,6 @@ record Scale(
         : fromZero(DoubleStream.of(finite), from, to, maxTicks);
   }
 
-  /** An axis of exactly these bounds. */
-  static Scale exact(double low, double high, double from, double to, int maxTicks) {
-    return new Scale(false, low, high, from, to, Ticks.linear(low, high, maxTicks));
-  }
-
   private static Scale rounded(double low, double high, double from, double to, int maxTicks) {
     double step = Ticks.step(low, high, maxTicks);
     double down = Math.floor(low / step + 1e-9) * step;

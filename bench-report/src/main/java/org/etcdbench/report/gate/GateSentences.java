@@ -305,7 +305,7 @@ final class GateSentences {
             .toList();
     for (Metric metric : Metrics.all()) {
       long tests = Collections.frequency(skipped, metric);
-      if (tests > 0 && metric.cost().isPresent()) {
+      if (tests > 0) {
         notes.add(
             "Not checked ("
                 + whySkipped(metric)
@@ -313,16 +313,7 @@ final class GateSentences {
                 + metric.name()
                 + " of "
                 + Units.count(tests, "test")
-                + ".");
-      } else if (tests > 0) {
-        notes.add(
-            "Not checked ("
-                + whySkipped(metric)
-                + "): "
-                + metric.name()
-                + " of "
-                + Units.count(tests, "test")
-                + ". To check it, increase measurement.time.");
+                + (metric.cost().isPresent() ? "." : ". To check it, increase measurement.time."));
       }
       long withheld =
           report.errors().stream().filter(of -> of.row().withheld().contains(metric)).count();

@@ -48,11 +48,7 @@ final class ForecastCharts {
     }
     String load = " (" + ForecastHeadline.load(first) + ")";
     return graphic(
-        new BarChart(
-            "Latency of writes over all members" + load,
-            Unit.MS,
-            groups,
-            BarChart.Scaling.TOGETHER),
+        new BarChart("Latency of writes over all members" + load, Unit.MS, groups),
         TextBars.of(
             "Mean latency of writes over all members in ms" + load, text(groups, Units::ms)),
         id);
@@ -70,16 +66,8 @@ final class ForecastCharts {
     String load = " (" + test.load() + ")";
     BarChart chart =
         concurrent
-            ? new BarChart(
-                "Throughput of writes to the leader" + load,
-                Unit.PER_SEC,
-                groups,
-                BarChart.Scaling.TOGETHER)
-            : new BarChart(
-                "Latency of writes to the leader" + load,
-                Unit.MS,
-                groups,
-                BarChart.Scaling.TOGETHER);
+            ? new BarChart("Throughput of writes to the leader" + load, Unit.PER_SEC, groups)
+            : new BarChart("Latency of writes to the leader" + load, Unit.MS, groups);
     Block text =
         concurrent
             ? TextBars.of("Writes to the leader per second" + load, text(groups, Units::number))

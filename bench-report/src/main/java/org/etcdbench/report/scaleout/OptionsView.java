@@ -85,8 +85,7 @@ record OptionsView(Forecast forecast, Advice advice) {
                         .map(ms -> new BarChart.Group(option.action(), List.of(bar(option, ms))))
                         .stream())
             .toList();
-    BarChart chart =
-        new BarChart("Mean latency of " + writes(), Unit.MS, groups, BarChart.Scaling.TOGETHER);
+    BarChart chart = new BarChart("Mean latency of " + writes(), Unit.MS, groups);
     return new Block.Plots(List.of(Figure.of(chart, "options")));
   }
 

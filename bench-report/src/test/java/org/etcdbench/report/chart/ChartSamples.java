@@ -42,7 +42,6 @@ final class ChartSamples {
     charts.put("time-overlaid", timeOverlaid());
     charts.put("time-of-minutes", timeOfMinutes());
     charts.put("bars", bars());
-    charts.put("bars-by-group", barsByGroup());
     charts.put("heat", heat());
     charts.put("trend", trend());
     charts.put("split", split());
@@ -281,29 +280,12 @@ final class ChartSamples {
                   bar("5 members", i == 2 ? Double.NaN : Math.sqrt(QPS3[i] * QPS7[i]), null),
                   bar("7 members", QPS7[i], ERROR7[i]))));
     }
-    return new BarChart("Requests per second", Unit.PER_SEC, groups, BarChart.Scaling.TOGETHER);
+    return new BarChart("Requests per second", Unit.PER_SEC, groups);
   }
 
   private static BarChart.Bar bar(String series, double value, @Nullable Double error) {
     Interval interval = error == null ? null : new Interval(value - error, value + error);
     return new BarChart.Bar(series, value, interval);
-  }
-
-  private static Chart barsByGroup() {
-    return new BarChart(
-        "p99 of the response time, each row scaled separately",
-        Unit.MS,
-        List.of(
-            new BarChart.Group(
-                "put, leader, 1 client",
-                List.of(bar("3 members", 1.9, 0.2), bar("7 members", 4.1, 0.3))),
-            new BarChart.Group(
-                "put, leader, 100 clients",
-                List.of(bar("3 members", 34.2, null), bar("7 members", 88.0, null))),
-            new BarChart.Group(
-                "nothing",
-                List.of(bar("3 members", Double.NaN, null), bar("7 members", Double.NaN, null)))),
-        BarChart.Scaling.BY_GROUP);
   }
 
   static Chart heat() {
@@ -395,7 +377,7 @@ final class ChartSamples {
                 new PercentileChart.Curve("none", List.of()),
                 new PercentileChart.Curve("one", List.of(new PercentileChart.At(50, 3)))),
             List.of()));
-    charts.put("no-bars", new BarChart("t", Unit.MS, List.of(), BarChart.Scaling.TOGETHER));
+    charts.put("no-bars", new BarChart("t", Unit.MS, List.of()));
     charts.put(
         "zero-bar",
         new BarChart(
@@ -403,8 +385,7 @@ final class ChartSamples {
             Unit.MS,
             List.of(
                 new BarChart.Group("empty", List.of()),
-                new BarChart.Group("zero", List.of(bar("a", 0, null)))),
-            BarChart.Scaling.TOGETHER));
+                new BarChart.Group("zero", List.of(bar("a", 0, null))))));
     charts.put("no-heat", new HeatMap("t", "x", "y", true, List.of(), List.of()));
     charts.put(
         "no-trend",

@@ -117,7 +117,7 @@ class ScaleTest {
 
   @Test
   void valuesLieInProportion() {
-    assertThat(Scale.exact(0, 10, 200, 100, 5).at(5)).isEqualTo(150);
+    assertThat(Scale.fromZero(DoubleStream.of(10), 200, 100, 5).at(5)).isEqualTo(150);
     assertThat(Scale.log(DoubleStream.of(1, 100), 0, 100, 5).at(10)).isCloseTo(50, within(1e-9));
   }
 
@@ -130,7 +130,7 @@ class ScaleTest {
 
   @Test
   void anAxisMustHaveALength() {
-    assertThatThrownBy(() -> Scale.exact(2, 2, 0, 1, 3))
+    assertThatThrownBy(() -> new Scale(false, 2, 2, 0, 1, List.of()))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> new Scale(true, 0, 1, 0, 1, List.of()))
         .hasMessage("invalid axis range: 0.0 to 1.0");

@@ -59,7 +59,7 @@ class SvgTest {
 
   @Test
   void aLineIsBrokenWhereAValueIsAbsentAndALonePointIsADot() {
-    Scale scale = Scale.exact(0, 10, 0, 100, 3);
+    Scale scale = new Scale(false, 0, 10, 0, 100, List.of());
     List<Point> points =
         List.of(
             new Point(0, 1),

@@ -13,15 +13,13 @@ import org.etcdbench.core.util.WindowMargins;
  *
  * @param writes the number of key writes, including overwrites
  * @param bytes the possible growth of each member's database
- * @param assumed whether the estimate assumes a rate for a timed closed load
  */
-public record WriteForecast(long writes, long bytes, boolean assumed) {
+public record WriteForecast(long writes, long bytes) {
 
   /** Estimates the writes of a whole plan. */
   public static WriteForecast of(Plan plan) {
     double writes = 0;
     double bytes = 0;
-    double assumed = 0;
     for (Scenario scenario : plan.scenarios()) {
       double unforeseen = plan.runs() * unforeseen(scenario);
       double all = plan.runs() * ScenarioWrites.count(scenario) + unforeseen;
@@ -29,9 +27,19 @@ public record WriteForecast(long writes, long bytes, boolean assumed) {
       bytes +=
           plan.runs() * ScenarioWrites.bytes(scenario)
               + unforeseen * ScenarioWrites.bytesPerRequest(scenario);
-      assumed += unforeseen;
     }
-    return new WriteForecast(Math.round(writes), Math.round(bytes), assumed > 0);
+    return new WriteForecast(Math.round(writes), Math.round(bytes));
+  }
+
+  /**
+   * An upper estimate of the growth of each member's database from the writes that do not depend on
+   * the cluster's speed. etcd keeps every revision until a compaction, including those of deleted
+   * keys. The generator's warm-up writes nothing to an existing cluster.
+   */
+  public static long foreseenBytes(Plan plan) {
+    return plan.scenarios().stream()
+        .mapToLong(scenario -> plan.runs() * Math.round(ScenarioWrites.bytes(scenario)))
+        .sum();
   }
 
   /** Estimates the writes of a run whose number depends on the cluster's speed. */

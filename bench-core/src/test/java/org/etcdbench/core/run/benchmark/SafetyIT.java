@@ -74,7 +74,7 @@ class SafetyIT extends RunsOnExistingMembers {
     try (LocalClusters local = local("3.5");
         Cluster cluster = local.open(3, "theirs")) {
       Scenario scenario = puts(3, 1_000, new IterationLength.Requests(2_000, false));
-      Growth foreseen = Growth.of(plan(scenario, 1));
+      long foreseenBytes = WriteForecast.foreseenBytes(plan(scenario, 1));
 
       RunResult run = onlyRun(run(scenario, existing(cluster, Set.of()), 1).result());
 
@@ -94,8 +94,7 @@ class SafetyIT extends RunsOnExistingMembers {
                 assertThat(member.revisions()).isGreaterThanOrEqualTo(2_000);
                 assertThat(member.raftIndex()).isGreaterThanOrEqualTo(2_000);
                 assertThat(member.lag()).isZero();
-                assertThat(foreseen.bytes())
-                    .isBetween(member.dbSizeBytes(), 4 * member.dbSizeBytes());
+                assertThat(foreseenBytes).isBetween(member.dbSizeBytes(), 4 * member.dbSizeBytes());
               });
       assertThat(run.findings())
           .extracting(Finding::code)

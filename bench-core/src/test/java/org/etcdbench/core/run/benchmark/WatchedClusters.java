@@ -123,8 +123,8 @@ final class WatchedClusters implements ClusterProvider {
     }
 
     @Override
-    public List<String> tidy() throws ClusterException, InterruptedException {
-      return cluster.tidy();
+    public List<String> tidy(boolean hurry) throws ClusterException, InterruptedException {
+      return cluster.tidy(hurry);
     }
 
     @Override

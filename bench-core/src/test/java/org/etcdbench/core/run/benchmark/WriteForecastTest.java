@@ -26,7 +26,7 @@ class WriteForecastTest {
     Plan plan = Plans.of(4, puts(new IterationLength.Requests(100, true)), reads);
 
     assertThat(WriteForecast.of(plan))
-        .isEqualTo(new WriteForecast(4 * (300 + 40), Growth.of(plan).bytes(), false));
+        .isEqualTo(new WriteForecast(4 * (300 + 40), WriteForecast.foreseenBytes(plan)));
   }
 
   @Test
@@ -35,7 +35,6 @@ class WriteForecastTest {
 
     WriteForecast forecast = WriteForecast.of(Plans.of(2, scenario));
 
-    assertThat(forecast.assumed()).isTrue();
     // six windows of 5 s, each with up to six requests around it
     assertThat(forecast.writes())
         .isEqualTo(Math.round(6 * (5 * Estimate.assumedPerSec(scenario) + 6)));

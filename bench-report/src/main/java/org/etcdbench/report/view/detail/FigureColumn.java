@@ -9,13 +9,12 @@ import org.etcdbench.report.metric.Metrics;
 /**
  * A rate or latency column of the comparison table and the phase table.
  *
- * @param name the heading in text, where a legend gives the unit
- * @param heading the heading in HTML, with the unit
+ * @param heading includes the unit
  * @param metric what the column shows
  */
-record FigureColumn(String name, String heading, Metric metric) {
-  static final FigureColumn OFFERED = new FigureColumn("offered", "offered/s", Metrics.OFFERED);
-  static final FigureColumn QPS = new FigureColumn("qps", "requests/s", Metrics.QPS);
+record FigureColumn(String heading, Metric metric) {
+  static final FigureColumn OFFERED = new FigureColumn("offered/s", Metrics.OFFERED);
+  static final FigureColumn QPS = new FigureColumn("requests/s", Metrics.QPS);
   static final FigureColumn MEAN = ms("mean", Metrics.LATENCY_MEAN);
   static final FigureColumn P50 = ms("p50", Metrics.LATENCY_P50);
   static final FigureColumn P99 = ms("p99", Metrics.LATENCY_P99);
@@ -25,7 +24,7 @@ record FigureColumn(String name, String heading, Metric metric) {
   static final List<FigureColumn> ALL = List.of(OFFERED, QPS, MEAN, P50, P99, P999);
 
   private static FigureColumn ms(String name, Metric metric) {
-    return new FigureColumn(name, name + " (ms)", metric);
+    return new FigureColumn(name + " (ms)", metric);
   }
 
   /** Whether the values are milliseconds rather than requests per second. */

@@ -14,7 +14,7 @@ import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Target;
 import org.junit.jupiter.api.Test;
 
-class GrowthTest {
+class ForeseenBytesTest {
   private static final ClosedLoad LOAD = new ClosedLoad(1, 1);
 
   /** Puts of 8-byte keys and 64-byte values, estimated at 1.5 × 272 bytes each. */
@@ -26,7 +26,7 @@ class GrowthTest {
   void countsEachPutOfEachRun() {
     Scenario scenario = puts(1, 2, new IterationLength.Requests(100, true));
 
-    assertThat(Growth.of(Plans.of(4, scenario))).isEqualTo(new Growth(4 * 300 * 408, false));
+    assertThat(WriteForecast.foreseenBytes(Plans.of(4, scenario))).isEqualTo(4 * 300 * 408);
   }
 
   @Test
@@ -35,22 +35,22 @@ class GrowthTest {
         Scenarios.put(
             3, Target.ALL, new ClosedLoad(1, 1000), 0, 1, new IterationLength.Requests(100, false));
 
-    assertThat(Growth.of(Plans.of(1, scenario))).isEqualTo(new Growth(6100 * 408, false));
+    assertThat(WriteForecast.foreseenBytes(Plans.of(1, scenario))).isEqualTo(6100 * 408);
   }
 
   @Test
-  void saysThatItCannotForeseeAClosedLoadByTime() {
+  void leavesOutAClosedLoadByTime() {
     Scenario scenario = puts(0, 1, new IterationLength.Time(Duration.ofSeconds(5)));
 
-    assertThat(Growth.of(Plans.of(1, scenario))).isEqualTo(new Growth(0, true));
+    assertThat(WriteForecast.foreseenBytes(Plans.of(1, scenario))).isEqualTo(0);
   }
 
   @Test
   void doesNotCountTheGeneratorsWarmupWhichWritesNothingToMembersOfOthers() {
     Scenario scenario = puts(0, 1, new IterationLength.Requests(100, false));
 
-    assertThat(Growth.of(Plans.warmed(Duration.ofSeconds(1), scenario)))
-        .isEqualTo(Growth.of(Plans.of(1, scenario)));
+    assertThat(WriteForecast.foreseenBytes(Plans.warmed(Duration.ofSeconds(1), scenario)))
+        .isEqualTo(WriteForecast.foreseenBytes(Plans.of(1, scenario)));
   }
 
   /** etcd 3.5.16 grows by about 4,100 bytes for each such put. */
@@ -58,15 +58,19 @@ class GrowthTest {
   void countsAWholePageForARecordOfJustOverHalfAPage() {
     Data data = Scenarios.data(8, 2048, 40, KeyOrder.UNIFORM, 1);
 
-    assertThat(Growth.of(Plans.of(1, Scenarios.range(Consistency.LINEARIZABLE, data))))
-        .isEqualTo(new Growth(40 * 4196, false));
+    assertThat(
+            WriteForecast.foreseenBytes(
+                Plans.of(1, Scenarios.range(Consistency.LINEARIZABLE, data))))
+        .isEqualTo(40 * 4196);
   }
 
   @Test
   void countsTheKeysThatReadsNeed() {
     Data data = Scenarios.data(8, 64, 40, KeyOrder.UNIFORM, 1);
 
-    assertThat(Growth.of(Plans.of(2, Scenarios.range(Consistency.LINEARIZABLE, data))))
-        .isEqualTo(new Growth(2 * 40 * 408, false));
+    assertThat(
+            WriteForecast.foreseenBytes(
+                Plans.of(2, Scenarios.range(Consistency.LINEARIZABLE, data))))
+        .isEqualTo(2 * 40 * 408);
   }
 }
