@@ -135,7 +135,7 @@ final class WriteMeasurement {
     try {
       then.with(result, directory);
     } catch (UsageException e) {
-      session.messages().warning(e.getMessage());
+      session.messages().warning(String.valueOf(e.getMessage()));
     }
     Standing standing = suggestingThisCommand(result).standing();
     session.say(standing.reason());
