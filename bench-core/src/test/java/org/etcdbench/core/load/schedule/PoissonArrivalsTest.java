@@ -93,8 +93,7 @@ class PoissonArrivalsTest {
             .mapToDouble(ns -> ns * perSec / SECOND)
             .toArray();
 
-    // in units of the mean gap: Gamma(k) has the mean k, the variance k and the excess kurtosis 6 /
-    // k
+    // in mean gaps, Gamma(k) has mean k, variance k and excess kurtosis 6 / k
     double k = (double) arrivals;
     assertThat(Statistics.mean(times)).isCloseTo(k, within(NORMAL_BOUND * Math.sqrt(k / batches)));
     assertThat(Statistics.variance(times) / k)
