@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Measures how often quick searches find a known capacity. Each case prints its row of the table in
- * {@code docs/reference/validation.md}, which uses {@code -Doracle.seeds=40}.
+ * {@code bench-jmh/RESULTS.md}, which uses {@code -Doracle.seeds=40}.
  */
 @QuickSystemTest
 class SearchAccuracyTest {

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Measures how often chance hides an overload, or imitates one, in a window of 5 s. Each case
- * prints its row of the table in {@code docs/reference/validation.md}, which uses {@code
+ * prints its row of the table in {@code bench-jmh/RESULTS.md}, which uses {@code
  * -Doracle.seeds=200}.
  */
 @QuickSystemTest

@@ -45,7 +45,7 @@ record RunModel(
    * Under concurrent load, the leader's CPU time per write grows by this multiple of a follower's,
    * times the logarithm of the growth in size. It was fitted to seven results in which both sizes
    * ran at the same time under a CPU quota, with 64 to 400 clients and etcd 3.4 and 3.5; see
-   * docs/reference/validation.md.
+   * bench-jmh/RESULTS.md.
    */
   private static final double BATCHED_FOLLOWER_COST = 0.6;
 

@@ -18,8 +18,9 @@ import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 
 /**
- * Simulates the nightly gate's error rates, as quoted in {@code docs/reference/validation.md}. Each
- * result has 5 runs that vary by 3%, and restarts vary by 6%, as measured on loopback.
+ * Simulates the nightly gate's error rates, as quoted in {@code docs/reference/validation.md} and
+ * {@code bench-jmh/RESULTS.md}. Each result has 5 runs that vary by 3%, and restarts vary by 6%, as
+ * measured on loopback.
  */
 class NightsTest {
   private static final int NIGHTS = 4000;

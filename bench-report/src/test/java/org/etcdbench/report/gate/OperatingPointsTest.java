@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Simulates the gate's error rates, as quoted in {@code docs/reference/validation.md}. Unless a
- * test sets others, it has 5 runs per side, 4% variation between runs and a 5% tolerance.
+ * Simulates the gate's error rates, as quoted in {@code bench-jmh/RESULTS.md}. Unless a test sets
+ * others, it has 5 runs per side, 4% variation between runs and a 5% tolerance.
  */
 @QuickSystemTest
 class OperatingPointsTest {

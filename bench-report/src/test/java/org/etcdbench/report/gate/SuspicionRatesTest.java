@@ -26,8 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Simulates how often a night is marked as suspicious or fails, as quoted in {@code
- * docs/reference/validation.md}. Each night draws 7 runs of each test from a measured {@code
- * cluster-size} result, and scales their times by that night's drift.
+ * docs/reference/validation.md} and {@code bench-jmh/RESULTS.md}. Each night draws 7 runs of each
+ * test from a measured {@code cluster-size} result, and scales their times by that night's drift.
  */
 class SuspicionRatesTest {
   private static final Path MEASURED =

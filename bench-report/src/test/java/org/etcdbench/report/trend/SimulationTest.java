@@ -91,9 +91,7 @@ class SimulationTest {
     return Arrays.stream(nights).map(log -> log + noise * random.nextGaussian()).toArray();
   }
 
-  /**
-   * Checks the detection rates in docs/reference/validation.md, with a margin for sampling error.
-   */
+  /** Checks the detection rates in bench-jmh/RESULTS.md, with a margin for sampling error. */
   @ParameterizedTest
   @CsvSource({"2, 10, 3, 90", "3, 10, 4, 90", "5, 10, 7, 70", "3, 5, 7, 55"})
   void findsAChangeAfterSomeNights(
