@@ -20,7 +20,7 @@
   </properties>
 
   <dependencies>
-    <!-- a test dependency must not change the application's gRPC and Netty -->
+    <!-- with Maven, a test dependency must not change the application's gRPC and Netty -->
     <dependency>
       <groupId>org.etcdbench</groupId>
       <artifactId>bench-api</artifactId>

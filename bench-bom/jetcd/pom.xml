@@ -18,7 +18,8 @@
     Maven takes the version that is nearest to the project, and puts it on the application's class
     path even if it came from a test dependency. A project's own jetcd brings gRPC at depth 3,
     Vert.x at depth 4, and Netty at depths 4 and 5. The chain of POMs from here through ../vertx to
-    ../grpc puts our versions deeper, so that they apply only to a project without jetcd.
+    ../grpc puts our versions deeper, so that they apply only to a project without jetcd. Gradle
+    takes the highest version at any depth, so there ours replace a project's older ones.
   -->
   <dependencies>
     <dependency>

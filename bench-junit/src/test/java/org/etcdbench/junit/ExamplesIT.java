@@ -13,7 +13,11 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.etcdbench.api.Bench;
 import org.etcdbench.api.EtcdBench;
 import org.etcdbench.api.InconclusiveException;
@@ -28,6 +32,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** The examples of the README and {@code docs/guides/library.md}. */
 @org.etcdbench.junit.EtcdBench(members = 3, failIfInconclusive = false)
 class ExamplesIT {
+  private static final Pattern JAVA_BLOCK = Pattern.compile("(?s)```java\\R(.*?)```");
+  private static final Pattern IMPORT = Pattern.compile("(?m)^import [\\w. ]+\\.(\\w+);$");
+  private static final Pattern UNQUALIFIED_NAME = Pattern.compile("(?<![\\w.])\\w+");
+  private static final Path API = Path.of("../bench-api/src/main/java/org/etcdbench/api");
+
   @TempDir private Path folder;
 
   @SystemTest
@@ -85,8 +94,8 @@ class ExamplesIT {
             .runs(1)
             .run();
 
-    Path kept = result.keep(folder);
     double writesPerSec = result.row("put", 3).perSec();
+    Path kept = result.keep(folder);
 
     assertThat(EtcdBench.load(kept).row("put", 3).perSec()).isPositive().isEqualTo(writesPerSec);
     assertThat(kept.resolve("report.html")).content().contains("3 members compared with 1");
@@ -114,33 +123,82 @@ class ExamplesIT {
 
   @Test
   void theDocumentShowsThese() throws IOException {
-    StringBuilder sources =
-        new StringBuilder(
-            Files.readString(Path.of("src/test/java/org/etcdbench/junit/ExamplesIT.java")));
-    try (DirectoryStream<Path> others =
-        Files.newDirectoryStream(
-            Path.of("../bench-api/src/test/java/org/etcdbench/api"), "*Example*.java")) {
-      for (Path example : others) {
-        sources.append(Files.readString(example));
-      }
-    }
-    try (DirectoryStream<Path> samples =
-        Files.newDirectoryStream(Path.of("../docs/samples/src/main/java/samples"))) {
-      for (Path sample : samples) {
-        sources.append(Files.readString(sample));
-      }
-    }
-    sources.append(
-        Files.readString(Path.of("../docs/samples/src/test/java/samples/ReadsTest.java")));
-    String source = sources.toString();
+    List<String> sources = new ArrayList<>();
+    sources.addAll(read("src/test/java/org/etcdbench/junit", "ExamplesIT.java"));
+    sources.addAll(read("../bench-api/src/test/java/org/etcdbench/api", "*Example*.java"));
+    sources.addAll(read("../docs/samples/src/main/java/samples", "*.java"));
+    sources.addAll(read("../docs/samples/src/test/java/samples", "*.java"));
 
-    assertThat(
-            Pattern.compile("(?s)```java(.*?)```")
-                .matcher(
-                    Files.readString(Path.of("../docs/guides/library.md"))
-                        + Files.readString(Path.of("../README.md")))
-                .results())
-        .hasSize(8)
-        .allSatisfy(block -> assertThat(source).containsIgnoringWhitespaces(block.group(1)));
+    for (String page : List.of("../docs/guides/library.md", "../README.md")) {
+      assertThat(JAVA_BLOCK.matcher(Files.readString(Path.of(page))).results())
+          .as(page)
+          .isNotEmpty()
+          .allSatisfy(block -> assertIsRunAndHasItsImports(block.group(1), sources));
+    }
+  }
+
+  private static void assertIsRunAndHasItsImports(String example, List<String> sources) {
+    String code = IMPORT.matcher(example).replaceAll("").strip();
+    List<String> origins = sources.stream().filter(source -> contains(source, code)).toList();
+
+    assertThat(origins).as("tests and samples that contain:%n%s", code).isNotEmpty();
+    assertThat(IMPORT.matcher(example).results().map(MatchResult::group))
+        .as("imports of:%n%s", code)
+        .containsExactlyInAnyOrderElementsOf(importsNeeded(code, origins.get(0)));
+  }
+
+  /** At a blank line, an example may skip lines of its source, such as assertions. */
+  private static boolean contains(String source, String code) {
+    String text = withoutWhitespace(source);
+    int from = 0;
+    for (String paragraph : code.split("\\R\\R", -1)) {
+      String part = withoutWhitespace(paragraph);
+      int at = text.indexOf(part, from);
+      if (at < 0) {
+        return false;
+      }
+      from = at + part.length();
+    }
+    return true;
+  }
+
+  /** The source compiles, so it imports every name of the code that is not in its own package. */
+  private static List<String> importsNeeded(String code, String source) {
+    List<String> names =
+        UNQUALIFIED_NAME
+            .matcher(code.replaceAll("\"[^\"]*\"", ""))
+            .results()
+            .map(MatchResult::group)
+            .distinct()
+            .toList();
+    Stream<String> imported =
+        IMPORT
+            .matcher(source)
+            .results()
+            .filter(line -> names.contains(line.group(1)))
+            .map(MatchResult::group)
+            // the code of the samples stands for the reader's own
+            .filter(line -> !line.contains(" samples."));
+    Stream<String> samePackage =
+        names.stream()
+            .filter(name -> source.startsWith("package org.etcdbench.api;"))
+            .filter(name -> Character.isUpperCase(name.charAt(0)))
+            .filter(name -> Files.exists(API.resolve(name + ".java")))
+            .map(name -> "import org.etcdbench.api." + name + ";");
+    return Stream.concat(imported, samePackage).toList();
+  }
+
+  private static String withoutWhitespace(String text) {
+    return text.replaceAll("\\s", "");
+  }
+
+  private static List<String> read(String directory, String glob) throws IOException {
+    List<String> texts = new ArrayList<>();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(Path.of(directory), glob)) {
+      for (Path file : files) {
+        texts.add(Files.readString(file));
+      }
+    }
+    return texts;
   }
 }
