@@ -43,6 +43,7 @@ public final class KnownBugs {
     }
   }
 
+  // etcd#21432 (transactions that read at a revision) is omitted: no release before 3.7.0 fixes it
   /** The worst bug of each minor version comes first. */
   private static final List<Bug> BUGS =
       List.of(
