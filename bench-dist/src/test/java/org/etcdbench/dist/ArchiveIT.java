@@ -72,6 +72,11 @@ class ArchiveIT {
   }
 
   @Test
+  void hasTheChangelog() throws Exception {
+    assertThat(sh("cat \"$home/CHANGELOG.md\"")).startsWith("# Changelog\n");
+  }
+
+  @Test
   void takesLessThanFortyMegabytes() throws Exception {
     assertThat(Long.parseLong(sh("du -sb \"$home\" | cut -f 1").strip())).isLessThan(40_000_000);
   }
