@@ -136,8 +136,12 @@ record DisturbPlanner(Planning planning, ScriptKind kind, boolean allowQuorumLos
     if (kind == ScriptKind.IMPACT) {
       FewConnections.warning(plan, members).ifPresent(warnings);
     }
-    Optional<String> version =
-        clusters.planned(site.processEtcd().orElseThrow(), plan, planning.progress()).version();
+    PlannedBinary initial =
+        clusters.planned(site.processEtcd().orElseThrow(), plan, planning.progress());
+    if (initial.file().isPresent()) {
+      requireArguments(initial.file().get(), plan.etcdArgs());
+    }
+    Optional<String> version = initial.version();
     boolean auth = plan.security().auth() || site.security().auth();
     boolean addsWhileDown = mayAddWhileVoterIsDown(version);
     Map<String, Path> binaries = new HashMap<>();
@@ -148,7 +152,7 @@ record DisturbPlanner(Planning planning, ScriptKind kind, boolean allowQuorumLos
           checkUpgrade(event, version.get(), target.version().get(), auth).ifPresent(warnings);
         }
         if (target.file().isPresent()) {
-          requireArguments(event, target.file().get(), plan.etcdArgs());
+          requireArgumentsAfter(event, target.file().get(), plan.etcdArgs());
           binaries.put(event.version(), target.file().get().path());
         }
         if (version.isEmpty() || target.file().isEmpty()) {
@@ -188,10 +192,10 @@ record DisturbPlanner(Planning planning, ScriptKind kind, boolean allowQuorumLos
     }
   }
 
+  /** {@code --max-learners} exists from etcd 3.6. Earlier versions allow one learner. */
   static Script.JoinRules joinRules(EtcdArgs args, boolean addsWhileVoterIsDown) {
     int maxLearners =
         args.last("max-learners")
-            .or(() -> args.last("experimental-max-learners"))
             .filter(text -> text.matches("\\d{1,9}"))
             .map(Integer::parseInt)
             .orElse(1);
@@ -246,11 +250,22 @@ record DisturbPlanner(Planning planning, ScriptKind kind, boolean allowQuorumLos
                     + from);
   }
 
-  private void requireArguments(DisturbEvent event, EtcdBinary target, List<String> args)
+  /** The join rules are read from the flags, so the members must accept them. */
+  private void requireArguments(EtcdBinary etcd, List<String> args) throws InterruptedException {
+    Optional<String> rejection = rejection(etcd, args);
+    if (rejection.isPresent()) {
+      throw new RunRefusedException(
+          "etcd "
+              + etcd.version()
+              + " does not accept etcd.args ("
+              + rejection.get()
+              + "); correct the flag, or choose a version that has it with --etcd-version");
+    }
+  }
+
+  private void requireArgumentsAfter(DisturbEvent event, EtcdBinary target, List<String> args)
       throws InterruptedException {
-    Optional<String> rejection =
-        LocalEtcd.binaries(planning.options().environment(), planning.progress())
-            .rejection(target, args);
+    Optional<String> rejection = rejection(target, args);
     if (rejection.isPresent()) {
       throw new RunRefusedException(
           "event "
@@ -261,5 +276,11 @@ record DisturbPlanner(Planning planning, ScriptKind kind, boolean allowQuorumLos
               + rejection.get()
               + "); use flags that both versions have");
     }
+  }
+
+  private Optional<String> rejection(EtcdBinary etcd, List<String> args)
+      throws InterruptedException {
+    return LocalEtcd.binaries(planning.options().environment(), planning.progress())
+        .rejection(etcd, args);
   }
 }

@@ -99,6 +99,8 @@ class EveryEventIT {
         "--etcd-version 3.4 -p etcd.args=--experimental-backend-bbolt-freelist-type=map | upgrade=3.5@1s | does not accept etcd.args",
         "--etcd-version 3.4 --auth | upgrade=3.5@1s | from 3.4 with authentication",
         "--etcd-version 3.4 | add-member@1s add-member@2s | 1 learner at a time",
+        "--etcd-version 3.5 -p etcd.args=--max-learners=2 | add-member@1s add-member@2s | -max-learners",
+        "--etcd-version 3.5 -p etcd.flags.max-learners=2 --dry-run | add-member@1s add-member@2s | -max-learners",
         "--etcd-version 3.4 | kill-follower@1s add-member@2s | while a voter is down"
       })
   void isRefusedBeforeAnythingStartsIfEtcdWouldRefuseIt(String options, String events, String why)
