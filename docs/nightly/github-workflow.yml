@@ -1,15 +1,20 @@
 # Builds etcd from your repository, and compares it with a reference build that is loaded at the
 # same time. Without a reference, it compares the result with earlier nights.
 #
+# Use a private repository. In a public one, such as a fork of etcd, a stranger's pull request can
+# run code on your runner. GitHub also turns the schedule off in a new fork, and in a public
+# repository that has been idle for 60 days.
+#
 # 1. Install etcd-bench on the runner, and whatever your build needs. The job keeps the results in
 #    ~/etcd-bench/results, so back that directory up.
-# 2. Copy this file to .github/workflows/ in your repository, and set env and runs-on.
+# 2. Copy this file to .github/workflows/ on the default branch, because GitHub ignores schedules on
+#    other branches. Set env and runs-on.
 # 3. Tag the reference. To accept a change later, move the tag with the same commands:
 #
 #      git tag --force bench-reference COMMIT
 #      git push --force origin bench-reference
 #
-#    Without a reference, create the branch for the charts instead:
+#    Without a reference, change permissions to contents: write, and create the charts' branch:
 #
 #      git switch --orphan gh-pages
 #      git commit --allow-empty -m "Create the charts branch"
@@ -20,6 +25,8 @@ name: etcd-bench nightly
 env:
   # The launcher on the runner.
   BENCH: /opt/etcd-bench/etcd-bench
+  # The branch to measure, such as release-3.5; "" for the branch that the workflow runs on.
+  BRANCH: ""
   # The Git tag or commit to compare with; "" to compare with earlier nights.
   REFERENCE: bench-reference
   # The options that select the etcd under test: --etcd PATH, with a path in the repository. Without
@@ -37,7 +44,7 @@ on:
   workflow_dispatch:
 
 permissions:
-  contents: write        # github-action-benchmark stores its charts in the gh-pages branch.
+  contents: read         # Without a reference, write: the charts are pushed to the gh-pages branch.
 
 concurrency: etcd-bench  # Concurrent runs would distort the results.
 
@@ -50,6 +57,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with:
+          ref: ${{ env.BRANCH }}
           fetch-depth: 0   # The reference is an earlier commit.
 
       - uses: actions/setup-java@v5
@@ -65,10 +73,11 @@ jobs:
               echo "::error::REFERENCE is $REFERENCE, which is not a tag or commit of this repository. Create or fetch it, or set REFERENCE to nothing."
               exit 2
             fi
-            # etcd's build script would choose the Go version of each commit.
-            if [ -f .go-version ] && [ "${GOTOOLCHAIN:-auto}" = auto ]; then
-              GOTOOLCHAIN=go$(cat .go-version)
-              export GOTOOLCHAIN
+            # etcd's build script would choose the Go version of each commit. Unlike GOTOOLCHAIN,
+            # GO_VERSION leaves BUILD free to select another compiler with FORCE_HOST_GO.
+            if [ -f .go-version ] && [ -z "${GO_VERSION:-}" ]; then
+              GO_VERSION=$(cat .go-version)
+              export GO_VERSION
             fi
             # Inside the workspace, Go would use tonight's go.work for the reference too.
             reference=$HOME/etcd-bench/reference
@@ -78,6 +87,14 @@ jobs:
             (cd "$reference" && sh -c "$BUILD")
           fi
           sh -c "$BUILD"
+          # A build without etcd's script, such as a plain go build, ignores GO_VERSION.
+          if [ -n "$REFERENCE" ]; then
+            binary=${UNDER_TEST#--etcd }
+            go_of() { "$1/${binary%% *}" --version 2>/dev/null | sed -n 's/^Go Version: //p'; }
+            if [ "$(go_of "$reference")" != "$(go_of .)" ]; then
+              echo "::warning::The reference was built with $(go_of "$reference") and tonight's etcd with $(go_of .), so the comparison includes the change of Go. Set GOTOOLCHAIN in BUILD to use one version."
+            fi
+          fi
 
       - name: Measure
         id: measure
@@ -172,6 +189,7 @@ jobs:
           name: etcd throughput
           tool: customBiggerIsBetter
           output-file-path: action/benchmark-action-bigger.json
+          ref: ${{ env.BRANCH }}
           github-token: ${{ secrets.GITHUB_TOKEN }}
           auto-push: true
 
@@ -181,5 +199,6 @@ jobs:
           name: etcd latency
           tool: customSmallerIsBetter
           output-file-path: action/benchmark-action-smaller.json
+          ref: ${{ env.BRANCH }}
           github-token: ${{ secrets.GITHUB_TOKEN }}
           auto-push: true

@@ -24,6 +24,9 @@ final class JobShell {
           "RUN_OPTIONS",
           "GATE_OPTIONS",
           "MAIL_TO",
+          "BUILD",
+          "GO_VERSION",
+          "FORCE_HOST_GO",
           "GOTOOLCHAIN");
 
   private final Path directory;
@@ -62,6 +65,25 @@ final class JobShell {
   JobShell launcher(String script) throws IOException {
     String log = "echo \"$*\" >>'" + directory.resolve("calls") + "'\n";
     return set("BENCH", program("installed", log + script));
+  }
+
+  /**
+   * Sets a {@code BUILD} whose {@code bin/etcd} states its Go version. As in etcd, that is {@code
+   * GOTOOLCHAIN}, the host's 1.99.0, {@code GO_VERSION} or {@code .go-version}, in this order. The
+   * build fails with the version in {@code TOO_OLD}, and logs the others to the file {@code built}.
+   */
+  JobShell goBuild(String assignments) throws IOException {
+    String build =
+        """
+        go=${GOTOOLCHAIN:-${FORCE_HOST_GO:+go1.99.0}}
+        go=${go:-go${GO_VERSION:-$(cat .go-version)}}
+        [ "$go" != "${TOO_OLD:-}" ] || exit 2
+        echo "$go" >>'%s'
+        mkdir -p bin
+        { echo '#!/bin/sh'; echo "echo 'Go Version: $go'"; } >bin/etcd
+        chmod +x bin/etcd"""
+            .formatted(directory.resolve("built"));
+    return set("BUILD", assignments + " '" + program("build", build) + "'");
   }
 
   /** The command that starts this build. */

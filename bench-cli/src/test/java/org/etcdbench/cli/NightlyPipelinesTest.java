@@ -17,6 +17,7 @@ import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -48,25 +49,50 @@ class NightlyPipelinesTest {
 
   @ParameterizedTest
   @EnumSource(Pipeline.class)
-  void buildsTheReferenceOutsideTheWorkspaceWithTonightsToolchain(Pipeline pipeline)
-      throws Exception {
-    String build = steps(pipeline).get(0);
-    shell.set("BUILD", "echo \"$(cat .go-version) $GOTOOLCHAIN\" >built");
-    // Git is not needed to build etcd-bench, so a stand-in provides the reference's checkout
-    shell.program(
-        "tools/git",
-        """
-        case $* in
-          *missing*) exit 1 ;;
-          clone*) for last; do :; done; mkdir -p "$last"; echo 1.22.7 >"$last/.go-version" ;;
-        esac""");
-    Files.writeString(directory.resolve(".go-version"), "1.24.1\n");
-    String path = "PATH=$PWD/tools:$PATH\n";
+  void buildsTheReferenceOutsideTheWorkspaceWithTonightsGo(Pipeline pipeline) throws Exception {
+    String build = buildStep(pipeline);
 
-    assertThat(shell.run(path + build)).isZero();
-    assertThat(shell.read("home/etcd-bench/reference/built")).isEqualTo("1.22.7 go1.24.1\n");
-    assertThat(shell.read("built")).isEqualTo("1.24.1 go1.24.1\n");
-    assertThat(shell.set("REFERENCE", "missing").run(path + build)).isEqualTo(ExitCode.USAGE);
+    assertThat(shell.goBuild("").run(build)).isZero();
+    assertThat(directory.resolve("home/etcd-bench/reference/bin/etcd")).exists();
+    assertThat(shell.read("built")).isEqualTo("go1.24.1\ngo1.24.1\n");
+    assertThat(shell.read("log")).isEmpty();
+    assertThat(shell.set("REFERENCE", "missing").run(build)).isEqualTo(ExitCode.USAGE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "WORKFLOW, FORCE_HOST_GO=1, go1.99.0",
+    "JENKINS, FORCE_HOST_GO=1, go1.99.0",
+    "WORKFLOW, GO_VERSION=1.25.9, go1.25.9",
+    "JENKINS, GO_VERSION=1.25.9, go1.25.9",
+    "WORKFLOW, GOTOOLCHAIN=go1.25.9, go1.25.9",
+    "JENKINS, GOTOOLCHAIN=go1.25.9, go1.25.9"
+  })
+  void theUsersChoiceOfGoAppliesInBuildAndInTheEnvironment(
+      Pipeline pipeline, String choice, String go) throws Exception {
+    String build = buildStep(pipeline);
+
+    assertThat(shell.goBuild(choice).run(build)).isZero();
+    assertThat(shell.goBuild("").run("export " + choice + "\n" + build)).isZero();
+    assertThat(shell.read("built").lines()).hasSize(4).containsOnly(go);
+  }
+
+  @ParameterizedTest
+  @EnumSource(Pipeline.class)
+  void aBuildThatIgnoresTheGoVersionGetsAWarning(Pipeline pipeline) throws Exception {
+    String build = buildStep(pipeline);
+
+    assertThat(shell.goBuild("GO_VERSION=").run(build)).isZero();
+    assertThat(shell.read("log")).containsIgnoringCase("warning").contains("go1.22.7", "go1.24.1");
+  }
+
+  @Test
+  void theWorkflowChecksOutTheChosenBranchAndCannotWriteToTheRepository() throws Exception {
+    JsonNode workflow = workflow();
+
+    assertThat(workflow.at("/env/BRANCH").isTextual()).isTrue();
+    assertThat(workflow.at("/jobs/measure/steps/0/with/ref").asText()).contains("env.BRANCH");
+    assertThat(workflow.findValuesAsText("contents")).containsExactly("read");
   }
 
   @ParameterizedTest
@@ -195,12 +221,29 @@ class NightlyPipelinesTest {
     assertThat(Repo.list(directory.resolve(HISTORY))).hasSize(6);
   }
 
+  /** Returns the step Build, in a workspace with Go 1.24.1 whose reference has Go 1.22.7. */
+  private String buildStep(Pipeline pipeline) throws IOException {
+    // Git is not needed to build etcd-bench, so a stand-in provides the reference's checkout
+    shell.program(
+        "tools/git",
+        """
+        case $* in
+          *missing*) exit 1 ;;
+          clone*) for last; do :; done; mkdir -p "$last"; echo 1.22.7 >"$last/.go-version" ;;
+        esac""");
+    Files.writeString(directory.resolve(".go-version"), "1.24.1\n");
+    return "exec >log\nPATH=$PWD/tools:$PATH\n" + steps(pipeline).get(0);
+  }
+
+  private static JsonNode workflow() throws IOException {
+    return new YAMLMapper().readTree(JobShell.SAMPLES.resolve("github-workflow.yml").toFile());
+  }
+
   /** Returns the pipeline's shell steps, and sets its variables. */
   private List<String> steps(Pipeline pipeline) throws IOException {
     Files.writeString(directory.resolve("environment"), "");
     if (pipeline == Pipeline.WORKFLOW) {
-      JsonNode workflow =
-          new YAMLMapper().readTree(JobShell.SAMPLES.resolve("github-workflow.yml").toFile());
+      JsonNode workflow = workflow();
       workflow.get("env").forEachEntry((name, value) -> shell.set(name, value.asText()));
       shell.set("GITHUB_ENV", "environment").set("GITHUB_STEP_SUMMARY", "summary.md");
       return workflow.findValuesAsText("run");

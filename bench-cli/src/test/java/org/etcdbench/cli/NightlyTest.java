@@ -182,6 +182,19 @@ class NightlyTest {
     assertThat(shell.read("advice")).contains("fetch-depth: 0");
   }
 
+  @ParameterizedTest
+  @CsvSource({"'', go1.22.7, true", "GOTOOLCHAIN=go1.24.1, go1.24.1, false"})
+  void aPullRequestThatChangesGoIsMeasuredWithThatChangeAndSaysSo(
+      String choice, String baseGo, boolean noted) throws Exception {
+    shell.program("tools/git", "[ \"$2\" != add ] || echo 1.22.7 >\"$5/.go-version\"");
+    Files.writeString(directory.resolve(".go-version"), "1.24.1\n");
+    shell.set("TMPDIR", directory.toString()).goBuild(choice).launcher("exit 10");
+
+    assertThat(sample("pull-request.sh", "origin/main 2>advice")).isEqualTo(ExitCode.REGRESSION);
+    assertThat(shell.read("built").lines()).containsExactly(baseGo, "go1.24.1");
+    assertThat(shell.read("advice").contains("GOTOOLCHAIN=go1.24.1")).isEqualTo(noted);
+  }
+
   @Test
   @Timeout(value = 300, unit = TimeUnit.SECONDS)
   @SystemTest
