@@ -26,7 +26,7 @@ class DocLinksTest {
   static Stream<Path> pages() {
     return Stream.concat(
         DocLines.files().stream(),
-        Stream.of("CONTRIBUTING.md", "bench-jmh/README.md", "bench-jmh/RESULTS.md")
+        Stream.of("CHANGELOG.md", "CONTRIBUTING.md", "bench-jmh/README.md", "bench-jmh/RESULTS.md")
             .map(Repo.root()::resolve));
   }
 
@@ -61,12 +61,15 @@ class DocLinksTest {
   }
 
   @Test
-  void everyPageThatSourcesAndProfilesNameExists() throws IOException {
+  void everyPageThatSourcesProfilesAndJourneysNameExists() throws IOException {
     List<Path> files = new ArrayList<>(Repo.list(Repo.root().resolve("profiles")));
-    for (String module : List.of("core", "report", "api", "cli", "junit")) {
-      try (Stream<Path> sources =
-          Files.walk(Repo.root().resolve("bench-" + module + "/src/main/java"))) {
-        sources.filter(Files::isRegularFile).forEach(files::add);
+    files.addAll(Repo.list(Repo.root().resolve(".ci/journeys.d")));
+    for (Path module : Repo.list(Repo.root())) {
+      Path main = module.resolve("src/main/java");
+      if (Files.isDirectory(main)) {
+        try (Stream<Path> sources = Files.walk(main)) {
+          sources.filter(Files::isRegularFile).forEach(files::add);
+        }
       }
     }
 
@@ -85,11 +88,18 @@ class DocLinksTest {
   @ValueSource(
       strings = {
         "docs/guides/disturb.md",
+        "docs/guides/existing-cluster.md",
+        "docs/guides/install.md",
         "docs/guides/kubernetes.md",
+        "docs/guides/regression.md",
+        "docs/guides/scale-out.md",
         "docs/guides/ssh.md",
         "docs/guides/storage.md",
+        "docs/guides/workers.md",
         "docs/reference/profile-keys.md",
-        "docs/reference/reference-results.md"
+        "docs/reference/reference-results.md",
+        "docs/reference/result-format.md",
+        "docs/reference/validation.md"
       })
   void everyPageThatTheReleasePrintsExists(String page) {
     assertThat(Repo.root().resolve(page)).exists();
