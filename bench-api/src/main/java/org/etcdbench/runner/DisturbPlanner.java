@@ -139,7 +139,10 @@ record DisturbPlanner(Planning planning, ScriptKind kind, boolean allowQuorumLos
     PlannedBinary initial =
         clusters.planned(site.processEtcd().orElseThrow(), plan, planning.progress());
     if (initial.file().isPresent()) {
-      requireArguments(initial.file().get(), plan.etcdArgs());
+      requireArguments(
+          initial.file().get(),
+          plan.etcdArgs(),
+          "correct the flag, or choose a version that has it with --etcd-version");
     }
     Optional<String> version = initial.version();
     boolean auth = plan.security().auth() || site.security().auth();
@@ -152,7 +155,10 @@ record DisturbPlanner(Planning planning, ScriptKind kind, boolean allowQuorumLos
           checkUpgrade(event, version.get(), target.version().get(), auth).ifPresent(warnings);
         }
         if (target.file().isPresent()) {
-          requireArgumentsAfter(event, target.file().get(), plan.etcdArgs());
+          requireArguments(
+              target.file().get(),
+              plan.etcdArgs(),
+              "for event " + event.text() + ", use flags that both versions have");
           binaries.put(event.version(), target.file().get().path());
         }
         if (version.isEmpty() || target.file().isEmpty()) {
@@ -250,37 +256,20 @@ record DisturbPlanner(Planning planning, ScriptKind kind, boolean allowQuorumLos
                     + from);
   }
 
-  /** The join rules are read from the flags, so the members must accept them. */
-  private void requireArguments(EtcdBinary etcd, List<String> args) throws InterruptedException {
-    Optional<String> rejection = rejection(etcd, args);
+  /** The join rules are read from the flags, so every version of a script must accept them. */
+  private void requireArguments(EtcdBinary etcd, List<String> args, String remedy)
+      throws InterruptedException {
+    Optional<String> rejection =
+        LocalEtcd.binaries(planning.options().environment(), planning.progress())
+            .rejection(etcd, args);
     if (rejection.isPresent()) {
       throw new RunRefusedException(
           "etcd "
               + etcd.version()
               + " does not accept etcd.args ("
               + rejection.get()
-              + "); correct the flag, or choose a version that has it with --etcd-version");
+              + "); "
+              + remedy);
     }
-  }
-
-  private void requireArgumentsAfter(DisturbEvent event, EtcdBinary target, List<String> args)
-      throws InterruptedException {
-    Optional<String> rejection = rejection(target, args);
-    if (rejection.isPresent()) {
-      throw new RunRefusedException(
-          "event "
-              + event.text()
-              + ": etcd "
-              + target.version()
-              + " does not accept etcd.args ("
-              + rejection.get()
-              + "); use flags that both versions have");
-    }
-  }
-
-  private Optional<String> rejection(EtcdBinary etcd, List<String> args)
-      throws InterruptedException {
-    return LocalEtcd.binaries(planning.options().environment(), planning.progress())
-        .rejection(etcd, args);
   }
 }
