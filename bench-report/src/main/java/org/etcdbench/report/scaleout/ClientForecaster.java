@@ -17,7 +17,7 @@ import org.etcdbench.report.scaleout.Forecast.Range;
 
 /** Predicts what the clients of all members will see, from a light test of writes to the leader. */
 final class ClientForecaster {
-  /** The model's errors, and the least one in milliseconds; see docs/reference/validation.md. */
+  /** The model's errors, and the least one in milliseconds; see docs/reference/method.md. */
   private static final double WRITE_ERROR = 0.25;
 
   private static final double READ_ERROR = 0.35;

@@ -28,7 +28,7 @@ record ForecastRemarks(BenchResult result, MembershipPlan plan, List<Doubts> tes
   /** Traffic below this many Mbit/s fits any server link, so it is not reported. */
   private static final double NOTABLE_MEGABITS = 50;
 
-  /** More steal time than this visibly raises the p99; see docs/reference/validation.md. */
+  /** More steal time than this visibly raises the p99. */
   private static final double NOTABLE_STEAL_PCT = 5;
 
   private List<WriteModel> models() {
