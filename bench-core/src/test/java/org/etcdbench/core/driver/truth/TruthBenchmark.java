@@ -71,7 +71,7 @@ final class TruthBenchmark {
   public static void main(String[] drivers) throws Exception {
     Collection<DriverKind> kinds =
         drivers.length == 0
-            ? EnumSet.complementOf(EnumSet.of(DriverKind.LOOPBACK))
+            ? EnumSet.complementOf(EnumSet.of(DriverKind.LOOPBACK, DriverKind.OTHER))
             : Arrays.stream(drivers).map(DriverKind::parse).toList();
     TruthBenchmark benchmark = new TruthBenchmark(System.out);
     benchmark.header();
