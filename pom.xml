@@ -753,6 +753,12 @@
               <!-- all modules at once, because the API returns types of the others -->
               <oldVersions>
                 <file implementation="japicmp.maven.ConfigurationFile">
+                  <path>${released.jars}/bench-model.jar</path>
+                </file>
+                <file implementation="japicmp.maven.ConfigurationFile">
+                  <path>${released.jars}/bench-cluster.jar</path>
+                </file>
+                <file implementation="japicmp.maven.ConfigurationFile">
                   <path>${released.jars}/bench-core.jar</path>
                 </file>
                 <file implementation="japicmp.maven.ConfigurationFile">
