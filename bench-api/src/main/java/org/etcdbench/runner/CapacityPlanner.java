@@ -75,8 +75,8 @@ record CapacityPlanner(Experiment.Capacity asked) {
             expected(search),
             planning.notice(most, LoadFootprint.of(most), notice -> notice.ofSearches(search)),
             warnings,
-            // the highest rate that the user stated is the consent
-            /* excess= */ List.of(),
+            // the user has stated the highest rate
+            Excess.beyondStatedLoad(HeavyLoad.inTurn(most, List.of())),
             (sessions, listener) ->
                 List.of(
                     new CapacityBenchmark(search, sessions.get(0), listener.searches()).run())));

@@ -8,12 +8,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.cluster.ClusterProvider;
 import org.etcdbench.cluster.GrowthAdvice;
 import org.etcdbench.cluster.ListedMember;
 import org.etcdbench.cluster.MemberFacts;
+import org.etcdbench.cluster.StoreSize;
 import org.etcdbench.cluster.binary.VersionPrefix;
 import org.etcdbench.cluster.existing.ExistingClusters;
 import org.etcdbench.cluster.existing.ExistingSettings;
@@ -120,6 +123,19 @@ record ExistingMembers(
 
   Endpoint endpoint(int member) {
     return new Endpoint(names.get(member), urls.get(member));
+  }
+
+  List<Endpoint> endpoints() {
+    return IntStream.range(0, urls.size()).mapToObj(this::endpoint).toList();
+  }
+
+  /** How much the cluster stored during planning. */
+  StoreSize storeSize(MemberPages pages) throws InterruptedException {
+    OptionalLong keys = OptionalLong.empty();
+    for (int i = 0; i < urls.size() && keys.isEmpty(); i++) {
+      keys = lifetime(pages, i).map(LifetimeReader.Lifetime::keys).orElse(keys);
+    }
+    return StoreSize.of(statuses, keys);
   }
 
   /** A member's metrics as they were during planning; empty if they cannot be read. */

@@ -3,11 +3,12 @@ package org.etcdbench.runner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.cluster.grpc.Endpoint;
 import org.etcdbench.core.driver.TlsChoice;
 import org.etcdbench.core.plan.Plan;
+import org.etcdbench.core.run.Session;
+import org.etcdbench.core.run.benchmark.Benchmark;
 import org.etcdbench.core.run.benchmark.Estimate;
 import org.etcdbench.core.run.benchmark.LoadFootprint;
 
@@ -18,37 +19,61 @@ record ExistingRunPlanner(Planning planning, ExistingMembers cluster) {
       throws ClusterException, InterruptedException {
     Plan plan = job.plan();
     LoadFootprint footprint = LoadFootprint.of(plan);
-    List<ExistingRanges.Sized> ranges =
-        planning.options().worker().isEmpty() ? new ExistingRanges(cluster).check(plan) : List.of();
+    List<RangeSize> ranges =
+        planning.options().worker().isEmpty()
+            ? new ExistingRanges(cluster).check(plan, false)
+            : List.of();
     Duration added =
         ranges.stream()
-            .map(ExistingRanges.Sized::time)
+            .map(RangeSize::time)
             .reduce(addedByDisks(plan).plus(addedByTls(plan)), Duration::plus);
     List<String> notice =
         new ArrayList<>(planning.notice(plan, footprint, loads -> loads.ofRuns(added)));
     if (!ranges.isEmpty()) {
-      notice.addAll(1, ranges.stream().map(ExistingRanges.Sized::line).distinct().toList());
+      notice.addAll(1, RangeSize.lines(ranges));
     }
     List<String> warnings = new ArrayList<>(otherWarnings);
-    List<String> excess = HeavyLoad.inTurn(plan, ranges);
+    List<Excess> excess = HeavyLoad.inTurn(plan, ranges);
     if (job.gentle() && !notice.isEmpty()) {
       if (excess.isEmpty()) {
         notice.add(0, new LoadNotice(cluster, plan, footprint).gentle());
       } else {
-        warnings.add(
-            "This is a heavy load despite its low request rate: " + String.join(", ", excess));
+        warnings.add("This is a heavy load despite its low request rate: " + Excess.list(excess));
       }
     }
-    Map<String, Long> rangeBytes = ExistingRanges.responseBytes(ranges);
-
     return new Planned(
         List.of(job),
         footprint.duration().plus(added.multipliedBy(plan.runs())),
         notice,
         warnings,
         excess,
-        (sessions, listener) ->
-            body.run(List.of(sessions.get(0).withRangeBytes(rangeBytes)), listener));
+        new WithRanges(cluster, plan, ranges, body));
+  }
+
+  /** Gives the sizes of the responses to the load generator. */
+  private record WithRanges(
+      ExistingMembers cluster, Plan plan, List<RangeSize> ranges, Planned.Body body)
+      implements Planned.Body {
+    @Override
+    public Planned.Body afterConsent(RunnerListener listener)
+        throws ClusterException, InterruptedException {
+      if (ranges.stream().noneMatch(RangeSize::deferred)) {
+        return this;
+      }
+      listener.progress("Measuring the existing keys that the load will read ...");
+      List<RangeSize> measured = new ExistingRanges(cluster).check(plan, true);
+      List<String> announced = RangeSize.lines(ranges);
+      RangeSize.lines(measured).stream()
+          .filter(line -> !announced.contains(line))
+          .forEach(listener::progress);
+      return new WithRanges(cluster, plan, measured, body);
+    }
+
+    @Override
+    public List<Benchmark.End> run(List<Session> sessions, RunnerListener listener) {
+      return body.run(
+          List.of(sessions.get(0).withRangeBytes(RangeSize.responseBytes(ranges))), listener);
+    }
   }
 
   /** How much longer each repetition takes because the cluster's disks are slow. */

@@ -2,12 +2,17 @@ package org.etcdbench.runner;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.run.benchmark.LoadFootprint;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.util.Units;
+import org.etcdbench.runner.Excess.Kind;
 
 /**
  * Decides whether a plan exceeds the limits of the {@linkplain GentleLoad gentle load}. Each method
@@ -26,46 +31,60 @@ final class HeavyLoad {
   private HeavyLoad() {}
 
   /** For tests that run one after the other, and read these ranges of existing keys. */
-  static List<String> inTurn(Plan plan, List<ExistingRanges.Sized> ranges) {
-    double readBytesPerSec =
-        ranges.stream().mapToDouble(ExistingRanges.Sized::loadedBytesPerSec).max().orElse(0);
-    return excess(plan, LoadFootprint.of(plan), GentleLoad.REQUESTS_PER_SEC, readBytesPerSec);
+  static List<Excess> inTurn(Plan plan, List<RangeSize> ranges) {
+    // one amount of each kind is enough to ask
+    Map<Kind, Excess> byKind = new LinkedHashMap<>();
+    Stream.concat(
+            excess(plan, LoadFootprint.of(plan), GentleLoad.REQUESTS_PER_SEC).stream(),
+            ranges.stream().flatMap(range -> range.excess().stream()))
+        .forEach(one -> byKind.putIfAbsent(one.kind(), one));
+    return List.copyOf(byKind.values());
   }
 
   /** For tests that run at the same time. */
-  static List<String> concurrent(Plan plan, Duration length) {
-    return excess(plan, LoadFootprint.concurrent(plan, length), MAX_CONCURRENT_PER_SEC, 0);
+  static List<Excess> concurrent(Plan plan, Duration length) {
+    return excess(plan, LoadFootprint.concurrent(plan, length), MAX_CONCURRENT_PER_SEC);
   }
 
-  private static List<String> excess(
-      Plan plan, LoadFootprint footprint, int maxPerSec, double readBytesPerSec) {
+  /** Empty for a gentle rate. */
+  static Optional<Excess> dataRate(double bytesPerSec) {
+    return bytesPerSec > MAX_BYTES_PER_SEC
+        ? Optional.of(new Excess(Kind.DATA_RATE, Units.bytes((long) bytesPerSec) + "/s of data"))
+        : Optional.empty();
+  }
+
+  private static List<Excess> excess(Plan plan, LoadFootprint footprint, int maxPerSec) {
     LoadFootprint.Peak peak = footprint.peak();
-    List<String> excess = new ArrayList<>();
+    List<Excess> excess = new ArrayList<>();
     if (peak.clients() > 0) {
-      excess.add("full speed with " + Units.groupedCount((long) peak.clients(), "client"));
+      String clients = Units.groupedCount((long) peak.clients(), "client");
+      excess.add(new Excess(Kind.CLIENTS, "full speed with " + clients));
     }
     if (peak.requestsPerSec() > maxPerSec
         || plan.scenarios().stream().anyMatch(HeavyLoad::exceedsRate)) {
-      excess.add(Units.grouped(peak.requestsPerSec(), 0) + " requests/s");
+      excess.add(new Excess(Kind.RATE, Units.grouped(peak.requestsPerSec(), 0) + " requests/s"));
     }
     if (peak.connections() > MAX_CONNECTIONS) {
-      excess.add(Units.number(peak.connections()) + " connections");
+      excess.add(new Excess(Kind.CONNECTIONS, Units.number(peak.connections()) + " connections"));
     }
     if (peak.watchers() > MAX_WATCHERS) {
-      excess.add(Units.number(peak.watchers()) + " watchers");
+      excess.add(new Excess(Kind.WATCHERS, Units.number(peak.watchers()) + " watchers"));
     }
     if (peak.leases() > MAX_LEASES) {
-      excess.add(Units.number(peak.leases()) + " leases");
+      excess.add(new Excess(Kind.LEASES, Units.number(peak.leases()) + " leases"));
     } else if (plan.scenarios().stream().anyMatch(HeavyLoad::expiresManyLeases)) {
-      excess.add("more than " + GentleLoad.REQUESTS_PER_SEC + " leases that expire at once");
+      excess.add(
+          new Excess(
+              Kind.LEASES,
+              "more than " + GentleLoad.REQUESTS_PER_SEC + " leases that expire at once"));
     }
-    double bytesPerSec = Math.max(peak.bytesPerSec(), readBytesPerSec);
     // the rate of a closed load is only assumed
-    if (bytesPerSec > MAX_BYTES_PER_SEC && peak.clients() == 0) {
-      excess.add(Units.bytes((long) bytesPerSec) + "/s of data");
+    if (peak.clients() == 0) {
+      dataRate(peak.bytesPerSec()).ifPresent(excess::add);
     }
-    if (footprint.prefill().largestBytes() > MAX_PREFILL_BYTES) {
-      excess.add("a prefill of " + Units.bytes(footprint.prefill().largestBytes()));
+    long prefillBytes = footprint.prefill().largestBytes();
+    if (prefillBytes > MAX_PREFILL_BYTES) {
+      excess.add(new Excess(Kind.PREFILL, "a prefill of " + Units.bytes(prefillBytes)));
     }
     return excess;
   }

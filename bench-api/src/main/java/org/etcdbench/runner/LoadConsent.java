@@ -4,12 +4,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.etcdbench.cluster.ClusterException;
-import org.etcdbench.cluster.existing.OtherKeys;
+import org.etcdbench.cluster.existing.ClusterUse;
+import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.scenario.setting.Settings;
 import org.etcdbench.core.scenario.setting.StatedValue;
-import org.etcdbench.core.util.Units;
-import org.etcdbench.core.util.Words;
 
 /**
  * Keeps a heavy load away from a cluster that is in use, until the user consents. Confined to the
@@ -19,32 +18,34 @@ public final class LoadConsent {
   /** The usual size, in which every kind of target exists. */
   private static final int ASSUMED_MEMBERS = 3;
 
-  private final List<String> excess;
+  private final List<Excess> excess;
+  private final Plan plan;
   private final Optional<ExistingMembers> existing;
   private final RunOptions options;
   private boolean settled;
 
-  /**
-   * Creates the consent for one experiment.
-   *
-   * @param excess what makes its load heavy; empty if it is gentle
-   */
-  LoadConsent(List<String> excess, Optional<ExistingMembers> existing, RunOptions options) {
-    this.excess = excess;
+  LoadConsent(Planned planned, Optional<ExistingMembers> existing, RunOptions options) {
+    this.excess =
+        existing
+            .map(cluster -> notAccepted(planned.excess(), cluster.safety(), options.profile()))
+            .orElse(List.of());
+    this.plan = planned.preview().plan();
     this.existing = existing;
     this.options = options;
-    this.settled =
-        excess.isEmpty()
-            || existing.isEmpty()
-            || isGiven(existing.get().safety(), options.profile());
+    this.settled = excess.isEmpty();
   }
 
   /**
    * The load that a resumed result stores is not stated, because the cluster may have come into use
    * since.
    */
-  private static boolean isGiven(Safety safety, RunProfile profile) {
-    return safety.consent() || GentleLoad.LOAD_KEYS.stream().anyMatch(profile::states);
+  private static List<Excess> notAccepted(List<Excess> excess, Safety safety, RunProfile profile) {
+    if (safety.consent()) {
+      return List.of();
+    }
+    return GentleLoad.LOAD_KEYS.stream().anyMatch(profile::states)
+        ? Excess.beyondStatedLoad(excess)
+        : excess;
   }
 
   /**
@@ -74,11 +75,16 @@ public final class LoadConsent {
    * Like {@link #missing}, for a job that runs later and cannot ask. Its cluster may be unreachable
    * from here, so it counts as in use.
    *
-   * @param observed the length of an observation; empty for a run
+   * @param observed the length of an observation; empty for a run or a search
+   * @param searches whether the job searches for a capacity, up to a rate that the user has stated
    */
   public static Optional<String> missingForJob(
-      RunProfile given, Optional<Duration> observed, Safety safety, int endpoints) {
-    if (isGiven(safety, given)) {
+      RunProfile given,
+      Optional<Duration> observed,
+      boolean searches,
+      Safety safety,
+      int endpoints) {
+    if (safety.consent()) {
       return Optional.empty();
     }
     int members = Math.max(ASSUMED_MEMBERS, endpoints);
@@ -91,18 +97,19 @@ public final class LoadConsent {
                 .map(StatedValue::text)
                 .toList(),
             0);
-    List<String> excess =
+    boolean gentle = safety.gentle() && !searches && !GentleLoad.isStated(given);
+    List<Excess> all =
         observed.isPresent()
             ? HeavyLoad.concurrent(
                 new ObservePlanner(observed.get()).adapt(profile).plan(names), observed.get())
             : HeavyLoad.inTurn(
-                safety.gentle() ? GentleLoad.plan(profile, members, names) : profile.plan(names),
-                List.of());
+                gentle ? GentleLoad.plan(profile, members, names) : profile.plan(names), List.of());
+    List<Excess> excess = searches ? Excess.beyondStatedLoad(all) : notAccepted(all, safety, given);
     return excess.isEmpty() ? Optional.empty() : Optional.of(describe(excess));
   }
 
-  private static String describe(List<String> excess) {
-    return "this load is heavy (" + Words.list(excess) + ")";
+  private static String describe(List<Excess> excess) {
+    return "this load is heavy (" + Excess.list(excess) + ")";
   }
 
   /** The evidence that a cluster is in use; empty for a test cluster. */
@@ -111,13 +118,14 @@ public final class LoadConsent {
       return Optional.empty();
     }
     try {
-      long keys = OtherKeys.count(cluster.urls(), cluster.access(), cluster.time());
-      return keys == 0
-          ? Optional.empty()
-          : Optional.of(
-              "the cluster is in use: it holds "
-                  + Units.groupedCount(keys, "key")
-                  + " of other programs");
+      return ClusterUse.find(
+              cluster.endpoints(), cluster.pages(plan), cluster.access(), cluster.time())
+          .map(
+              evidence ->
+                  (evidence instanceof ClusterUse.Uncounted
+                          ? "the cluster may be in use: it "
+                          : "the cluster is in use: it ")
+                      + evidence.text());
     } catch (ClusterException e) {
       return Optional.of(
           "the cluster may be in use: its keys cannot be counted (" + e.getMessage() + ")");

@@ -2,11 +2,9 @@ package org.etcdbench.runner;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.common.math.LongMath;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import org.etcdbench.cluster.RangeSurvey;
 import org.etcdbench.cluster.existing.RunPrefix;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.run.guard.ScenarioWrites;
@@ -65,21 +63,15 @@ record OwnKeys(List<KeySet> sets) {
     return Math.round(sets.stream().mapToDouble(KeySet::keys).sum());
   }
 
-  /**
-   * Adds these keys to the size of a range. They can come first, but the keys that they displace
-   * are still counted, because the survey does not give the size of each.
-   *
-   * @param limit the most keys in a response
-   */
-  RangeSurvey.Size addedTo(RangeSurvey.Size existing, long limit) {
+  /** The most that these keys add to a response of at most {@code limit} keys. */
+  long bytes(long limit) {
     double left = (double) limit;
-    double bytes = (double) existing.bytes();
+    double bytes = 0;
     for (KeySet set : sets) {
       double keys = Math.min(left, set.keys());
       bytes += keys * set.pairBytes();
       left -= keys;
     }
-    return new RangeSurvey.Size(
-        LongMath.saturatedAdd(existing.keys(), keys()), Math.round(bytes), existing.estimated());
+    return Math.round(bytes);
   }
 }

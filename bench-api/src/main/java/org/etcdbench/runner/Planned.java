@@ -2,6 +2,7 @@ package org.etcdbench.runner;
 
 import java.time.Duration;
 import java.util.List;
+import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.core.run.Session;
 import org.etcdbench.core.run.benchmark.Benchmark;
 
@@ -15,12 +16,22 @@ record Planned(
     Duration expected,
     List<String> notice,
     List<String> warnings,
-    List<String> excess,
+    List<Excess> excess,
     Body body) {
 
   /** Runs the experiment, with one session for each job. */
   interface Body {
     List<Benchmark.End> run(List<Session> sessions, RunnerListener listener);
+
+    /**
+     * Does the checks that load the cluster themselves, and returns the body to run.
+     *
+     * @throws RunRefusedException if one of them refuses the experiment
+     */
+    default Body afterConsent(RunnerListener listener)
+        throws ClusterException, InterruptedException {
+      return this;
+    }
   }
 
   /** An experiment without a load on an existing cluster. */

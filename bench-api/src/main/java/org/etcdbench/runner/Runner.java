@@ -36,7 +36,7 @@ public final class Runner {
     this.options = options;
     this.planned = planned;
     this.clusters = clusters;
-    this.consent = new LoadConsent(planned.excess(), clusters.existing(), options);
+    this.consent = new LoadConsent(planned, clusters.existing(), options);
     this.pprof = pprof;
   }
 
@@ -145,21 +145,24 @@ public final class Runner {
    * Measures, and saves the results. Interrupting the thread ends it with what was measured.
    *
    * @return one outcome for each plan; none on a worker other than the first
-   * @throws RunRefusedException if the load needs {@link #consent} and has none
+   * @throws RunRefusedException if the load needs {@link #consent} and has none, or if a range that
+   *     could not be measured without it is too large
    * @throws IOException if a result directory cannot be written
    */
   public List<RunOutcome> run(RunnerListener listener)
       throws ClusterException, IOException, InterruptedException {
     consent.require();
+    Planned.Body body = planned.body().afterConsent(listener);
     Optional<WorkerSeat> seat = options.worker();
     return seat.isEmpty()
-        ? measureAndSave(Optional.empty(), listener)
+        ? measureAndSave(body, Optional.empty(), listener)
         : new WorkerCoordinator(
                 seat.get(), planned.jobs().get(0), clusters.existing(), options, listener)
-            .run(crew -> measureAndSave(Optional.of(crew), listener));
+            .run(crew -> measureAndSave(body, Optional.of(crew), listener));
   }
 
-  private List<RunOutcome> measureAndSave(Optional<Crew> crew, RunnerListener listener)
+  private List<RunOutcome> measureAndSave(
+      Planned.Body body, Optional<Crew> crew, RunnerListener listener)
       throws ClusterException, IOException, InterruptedException {
     Optional<Fork> fork = Fork.of(options.environment());
     fork.ifPresent(child -> child.endWithParent(Thread.currentThread()));
@@ -184,7 +187,7 @@ public final class Runner {
                           options.forkCommand(),
                           listener)
                       .run())
-              : measure(destinations, crew, listener);
+              : measure(body, destinations, crew, listener);
       List<RunOutcome> outcomes = new ArrayList<>();
       for (int i = 0; i < ends.size(); i++) {
         ResultDestination to = destinations.get(i);
@@ -208,7 +211,10 @@ public final class Runner {
   }
 
   private List<Benchmark.End> measure(
-      List<ResultDestination> destinations, Optional<Crew> crew, RunnerListener listener)
+      Planned.Body body,
+      List<ResultDestination> destinations,
+      Optional<Crew> crew,
+      RunnerListener listener)
       throws ClusterException, IOException, InterruptedException {
     // closed in reverse order, because later providers borrow the CPU limits of the first
     try (Closer closer = Closer.create()) {
@@ -241,7 +247,7 @@ public final class Runner {
           to.store().copyLogs(resumed.directory(), resumed.finishedRuns(job.plan()));
         }
       }
-      return planned.body().run(sessions, listener);
+      return body.run(sessions, listener);
     }
   }
 

@@ -56,7 +56,7 @@ class GentleLoadTest {
   void countsWatchersConnectionsLeasesAndBytesAsLoad(
       String profile, String override, String excess) {
     assertThat(HeavyLoad.inTurn(TestProfiles.gentle(profile, override), List.of()))
-        .anyMatch(part -> part.contains(excess));
+        .anyMatch(part -> part.text().contains(excess));
   }
 
   @Test

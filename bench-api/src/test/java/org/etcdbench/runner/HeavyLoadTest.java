@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.profile.MemberNames;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,7 +19,7 @@ class HeavyLoadTest {
     return TestProfiles.plan("members: 3\nscenarios: [{ " + test + " }]");
   }
 
-  private static List<String> observed(RunProfile profile) {
+  private static List<Excess> observed(RunProfile profile) {
     return HeavyLoad.concurrent(
         new ObservePlanner(OBSERVED).adapt(profile).plan(MemberNames.ours()), OBSERVED);
   }
@@ -44,16 +46,26 @@ class HeavyLoadTest {
     assertThat(!HeavyLoad.inTurn(plan(test), List.of()).isEmpty()).isEqualTo(heavy);
   }
 
-  @Test
-  void aSlowRateIsHeavyIfItReadsLargeRangesOfExistingKeys() {
-    Plan plan = plan("operation: put, rate: 1");
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          operation: put, load: 500/1000                       |
+          operation: put, rate: 5000, value-size: 100KiB       |
+          operation: range, rate: 10, key-space: 1000000       | PREFILL
+          operation: put, rate: 10, watchers: 101              | WATCHERS
+          operation: keep-alive, load: 4/1500                  | LEASES
+          operation: expiry, rate: 10, key-space: 51           | LEASES
+          """)
+  void aStatedLoadCoversOnlyItsRequestsConnectionsAndDataRate(
+      String test, Excess.@Nullable Kind uncovered) {
+    List<Excess> all = HeavyLoad.inTurn(plan(test), List.of());
 
-    assertThat(HeavyLoad.inTurn(plan, List.of(rangeOf(2 << 20)))).isEmpty();
-    assertThat(HeavyLoad.inTurn(plan, List.of(rangeOf(3 << 20)))).hasSize(1);
-  }
-
-  private static ExistingRanges.Sized rangeOf(double bytesPerSec) {
-    return new ExistingRanges.Sized("list", 0, bytesPerSec, "", Duration.ZERO);
+    assertThat(all).isNotEmpty();
+    assertThat(Excess.beyondStatedLoad(all))
+        .extracting(Excess::kind)
+        .containsExactlyElementsOf(Stream.ofNullable(uncovered).toList());
   }
 
   @Test
@@ -71,6 +83,8 @@ class HeavyLoadTest {
     String text = "members: 3\nscenarios: [{ operation: put, rate: 50, value-size: [1, 2, 3] }]";
 
     assertThat(HeavyLoad.inTurn(TestProfiles.plan(text), List.of())).isEmpty();
-    assertThat(observed(TestProfiles.of(text))).containsExactly("150 requests/s");
+    assertThat(observed(TestProfiles.of(text)))
+        .extracting(Excess::text)
+        .containsExactly("150 requests/s");
   }
 }

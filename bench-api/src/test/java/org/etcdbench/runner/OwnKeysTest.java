@@ -3,7 +3,6 @@ package org.etcdbench.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.etcdbench.cluster.RangeSurvey;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.ProfileException;
@@ -58,10 +57,8 @@ class OwnKeysTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"100,100030", "9223372036854775807,500030", "0,30"})
+  @CsvSource({"100,100000", "9223372036854775807,500000", "0,0"})
   void aResponseHasAtMostTheLimitOfThem(long limit, long bytes) throws ProfileException {
-    assertThat(
-            own("prefix: ''", 1_000_000, false).addedTo(new RangeSurvey.Size(3, 30, false), limit))
-        .isEqualTo(new RangeSurvey.Size(503, bytes, false));
+    assertThat(own("prefix: ''", 1_000_000, false).bytes(limit)).isEqualTo(bytes);
   }
 }

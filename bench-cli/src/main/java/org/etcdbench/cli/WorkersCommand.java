@@ -173,12 +173,12 @@ final class WorkersCommand implements Runnable {
     List<String> overrides = job.matchedOptionValue("-p", List.of());
     RunProfile chosen = RunProfile.read(file, overrides);
     var unused = chosen.access();
-    if (command.equals("run") || job.hasMatchedOption("--observe")) {
+    if (!command.equals("disturb") || job.hasMatchedOption("--observe")) {
       requireConsent(job, chosen, builtIn);
     }
   }
 
-  /** A worker has no terminal on which it could ask. The rate of a search is its consent. */
+  /** A worker has no terminal on which it could ask. */
   private void requireConsent(ParseResult job, RunProfile chosen, boolean builtIn) {
     Safety safety = builtIn ? Safety.DEFAULT.withGentleLoad() : Safety.DEFAULT;
     boolean consent = job.hasMatchedOption("--yes") || job.hasMatchedOption("--saturate");
@@ -186,6 +186,7 @@ final class WorkersCommand implements Runnable {
         LoadConsent.missingForJob(
             chosen,
             command.equals("disturb") ? Optional.of(observation(job)) : Optional.empty(),
+            command.equals("capacity"),
             consent ? safety.withConsent() : safety,
             endpoints.split(Options.COMMA, -1).length);
     if (reason.isPresent()) {

@@ -29,6 +29,7 @@ import org.etcdbench.core.time.Time;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.ImportMatching;
 import org.etcdbench.runner.ResultFiles;
+import org.etcdbench.testing.Await;
 import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -156,8 +157,7 @@ class BenchmarkIT {
 
     assertThat(completes("--user=reader range /app/none --consistency=s --total=20 --yes").out())
         .startsWith("bench with serializable range\n\nSummary:");
-    assertThat(completes("--user=reader range /app/ --prefix --paginate --total=5 --yes").err())
-        .contains("has 30 keys");
+    completes("--user=reader range /app/ --prefix --paginate --total=5 --yes");
     assertThat(latest().scenarios().get(0).runs().get(0).after().members())
         .allMatch(member -> member.revision() == revision);
     assertThat(raw.counter("etcd_debugging_lease_granted_total")).isZero();
@@ -168,6 +168,49 @@ class BenchmarkIT {
     completes(large + " --allow-large-range --yes");
     assertThat(benchmark("--user=reader range /other").endsWith(ExitCode.FAILED).err())
         .contains("not permitted to read /other");
+  }
+
+  @Test
+  @QuickSystemTest
+  void aFewLargeValuesAmongSmallOnesAreRefusedUnlessNothingIsToBeMeasured() throws Exception {
+    raw.putAll(IntStream.range(0, 2_000).mapToObj(i -> "/app/" + i).toList(), "small");
+    IntStream.range(0, 20).forEach(i -> raw.put("/app/" + (97 * i + 3), "x".repeat(900_000)));
+    awaitInUse(20 * 900_000);
+    String words = "range /app/ --prefix --dry-run --clients=";
+
+    assertThat(benchmark(words + 16).endsWith(ExitCode.USAGE).err()).contains("17.2 MiB");
+
+    long reads = raw.started("Range");
+    benchmark(words + "16 --allow-large-range").endsWith(ExitCode.OK);
+    benchmark(words + 2).endsWith(ExitCode.OK);
+    assertThat(raw.started("Range")).isEqualTo(reads);
+  }
+
+  @Test
+  @QuickSystemTest
+  void aRangeOfALargeStoreIsMeasuredOnlyAfterConsent() throws Exception {
+    raw.putAll(IntStream.rangeClosed(0, 100_000).mapToObj(i -> "/app/" + i).toList(), "small");
+    awaitInUse(100_000 * 40);
+    String words = "range /app/ --prefix --clients=200 --total=1";
+    long reads = raw.started("Range");
+
+    benchmark(words + " --dry-run --yes").endsWith(ExitCode.OK);
+    assertThat(raw.started("Range")).isEqualTo(reads);
+
+    assertThat(benchmark(words).endsWith(ExitCode.USAGE).err()).endsWith("--yes\n");
+    assertThat(raw.started("Range") - reads).as("the count of our own keys").isOne();
+
+    assertThat(benchmark(words + " --yes").endsWith(ExitCode.USAGE).err())
+        .contains("--allow-large-range");
+    assertThat(results()).doesNotExist();
+    assertThat(completes(words + " --limit=10 --yes").err()).contains("has 100,001 keys");
+  }
+
+  /** The status includes a write only after the next commit of the database. */
+  private void awaitInUse(long bytes) throws Exception {
+    Await.until(
+        "the commit of the keys",
+        () -> cluster.control().statuses().get(0).dbSizeInUseBytes() > bytes);
   }
 
   private List<String> keysRead() {

@@ -144,6 +144,8 @@ class HarmlessDefaultsIT {
         "run HEAVY --worker 1/2",
         "run HEAVY --worker 2/2",
         "run kubernetes -p nodes=1000",
+        "run kubernetes -p nodes=1000 -p rate=10",
+        "capacity kubernetes -p nodes=1000 --max-rate 100",
         "disturb HEAVY --observe",
         "benchmark --conns=10 --clients=100 put",
         "benchmark put --rate=1000",

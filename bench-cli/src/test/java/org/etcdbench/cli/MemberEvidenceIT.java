@@ -33,6 +33,8 @@ import org.etcdbench.testing.tier.SystemTest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that commands speak only for the members from which they have evidence. */
@@ -298,6 +300,33 @@ class MemberEvidenceIT {
       assertThat(refused.err())
           .contains("member " + followers.get(0).member())
           .doesNotContain("# defragmenting");
+    }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void defragChangesNothingWhileAVoterWithoutAnEndpointIsFrozen() throws Exception {
+    Path root = directory.resolve("work");
+    try (LocalClusters hurt = prepare(root);
+        Cluster cluster = hurt.open(3, "hurt")) {
+      String leader = cluster.control().leadership().leader();
+      String victim = leader.equals("m3") ? "m2" : "m3";
+      String endpoints =
+          cluster.endpoints().stream()
+              .filter(one -> !one.member().equals(victim))
+              .map(one -> one.uri().toString())
+              .collect(Collectors.joining(","));
+      ProcessHandle frozen = EtcdProcesses.member(root, victim);
+      EtcdProcesses.pause(frozen);
+      try {
+        CliRun refused = cli("cluster defrag --allow-defrag --endpoints " + endpoints);
+
+        assertThat(refused.endsWith(ExitCode.FAILED).err())
+            .contains("member " + victim)
+            .doesNotContain("# defragmenting");
+      } finally {
+        EtcdProcesses.resume(frozen);
+      }
     }
   }
 }

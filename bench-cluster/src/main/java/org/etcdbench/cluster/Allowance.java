@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** An action on an existing cluster that requires an {@code --allow-…} option. */
 public enum Allowance {
-  /** Start even if a member is unreachable and no peer reports it as connected. */
+  /** Start even if a member is unreachable and its state is unknown. */
   UNREACHABLE,
   /** Start even if members run different etcd versions. */
   MIXED_VERSIONS,

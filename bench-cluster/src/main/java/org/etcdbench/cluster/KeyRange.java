@@ -1,6 +1,7 @@
 package org.etcdbench.cluster;
 
 import com.google.protobuf.ByteString;
+import org.etcdbench.core.scenario.ExistingKeys;
 import org.etcdbench.core.util.RangeEnd;
 
 /**
@@ -11,6 +12,11 @@ import org.etcdbench.core.util.RangeEnd;
  */
 record KeyRange(ByteString from, ByteString to) {
   private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
+
+  /** Returns the range as a request states it, with an empty end for one key. */
+  static KeyRange of(ExistingKeys keys) {
+    return new KeyRange(ByteString.copyFromUtf8(keys.from()), ByteString.copyFrom(keys.rangeEnd()));
+  }
 
   /** Returns the range of all keys with this prefix. */
   static KeyRange under(ByteString prefix) {

@@ -18,11 +18,19 @@ public interface MemberFacts {
    * The details that one member reports.
    *
    * @param quotaBytes the database quota; empty if not reported
-   * @param peers whether each reported peer is connected, by hexadecimal member ID
+   * @param peers its links to the other members, by hexadecimal member ID
    */
-  record Facts(OptionalLong quotaBytes, Map<String, Boolean> peers) {
+  record Facts(OptionalLong quotaBytes, Map<String, Peer> peers) {
     public Facts {
       peers = Map.copyOf(peers);
     }
   }
+
+  /**
+   * A member's link to a peer.
+   *
+   * @param active whether the member considers it connected
+   * @param receivedBytes the raft messages from that peer since the member's start
+   */
+  record Peer(boolean active, double receivedBytes) {}
 }

@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.etcdbench.cluster.grpc.GrpcFailures;
+import org.etcdbench.core.scenario.ExistingKeys;
 import org.etcdbench.core.time.Time;
 
 /** Writes, counts and deletes the benchmark's keys. */
@@ -153,13 +154,7 @@ public final class PrefixKeys {
   public void tryPermission(String prefix) throws ClusterException {
     ByteString key = ByteString.copyFromUtf8(prefix);
     TxnRequest never =
-        TxnRequest.newBuilder()
-            .addCompare(
-                Compare.newBuilder()
-                    .setKey(key)
-                    .setTarget(Compare.CompareTarget.VERSION)
-                    .setResult(Compare.CompareResult.LESS)
-                    .setVersion(0))
+        neverTaken(key)
             .addSuccess(PairWriter.put(key.toByteArray(), new byte[0]))
             .addSuccess(
                 RequestOp.newBuilder()
@@ -175,6 +170,38 @@ public final class PrefixKeys {
     calls.any(
         "check the permission to use " + prefix,
         channel -> kv(Calls.SHORT_TIMEOUT, channel).txn(never));
+  }
+
+  /**
+   * Checks that the user may read these keys, without reading them.
+   *
+   * @throws NotPermittedException if the permission is missing
+   */
+  public void tryReadPermission(ExistingKeys keys) throws ClusterException {
+    KeyRange range = KeyRange.of(keys);
+    TxnRequest never =
+        neverTaken(range.from())
+            .addSuccess(
+                RequestOp.newBuilder()
+                    .setRequestRange(
+                        RangeRequest.newBuilder()
+                            .setKey(range.from())
+                            .setRangeEnd(range.to())
+                            .setSerializable(true)))
+            .build();
+    calls.any(
+        "check the permission to read " + keys.label(),
+        channel -> kv(Calls.SHORT_TIMEOUT, channel).txn(never));
+  }
+
+  private static TxnRequest.Builder neverTaken(ByteString key) {
+    return TxnRequest.newBuilder()
+        .addCompare(
+            Compare.newBuilder()
+                .setKey(key)
+                .setTarget(Compare.CompareTarget.VERSION)
+                .setResult(Compare.CompareResult.LESS)
+                .setVersion(0));
   }
 
   /**

@@ -2,65 +2,51 @@ package org.etcdbench.cluster;
 
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.etcdbench.core.util.RangeEnd;
-import org.etcdbench.core.util.ResponseLimit;
+import org.etcdbench.core.scenario.ExistingKeys;
 
 /**
- * Counts the keys of a range and estimates their size, without listing them. Each read returns the
- * first key of a part of the range and the part's count. The part with the most keys is split where
- * its keys first differ, so that each kind of key, such as a Kubernetes resource, gets a sample.
+ * Counts and measures the keys of a range. A member walks the whole range of a read, whatever its
+ * limit is, and applies no write meanwhile. See {@link StoreSize} for when that is harmless.
  */
 public final class RangeSurvey {
-  /** The most values that one survey reads. */
-  private static final int MAX_SAMPLES = 64;
-
-  /** Also counts the reads that find nothing, one for each byte that a part's keys share. */
-  private static final int MAX_READS = 400;
-
   private static final ByteString UNBOUNDED = ByteString.copyFrom(new byte[1]);
 
-  private final Reader reader;
-
-  /** Reads the first key of a range with its value, and counts the range. */
-  interface Reader {
-    RangeResponse first(ByteString from, ByteString to)
-        throws ClusterException, InterruptedException;
-  }
+  private final RangeScan.Reader reader;
 
   /**
    * The keys of a range.
    *
-   * @param bytes the size of the keys and values that were asked for, as a response encodes them
-   * @param estimated whether some of them were not read
+   * @param bytes the size of the keys and values in the largest response
+   * @param complete false if the measurement ended early, so that a response has at least this size
    */
-  public record Size(long keys, long bytes, boolean estimated) {}
+  public record Size(long keys, long bytes, boolean complete) {}
 
   /**
-   * Consecutive keys.
+   * How a client reads a range.
    *
-   * @param sharedBytes how many bytes at the start of {@code first} all of them are known to share
+   * @param limit the most keys in a response
+   * @param paged whether it continues until it has all keys
    */
-  private record Part(ByteString first, ByteString to, long keys, int pairBytes, int sharedBytes) {}
+  public record Read(ExistingKeys keys, long limit, boolean paged) {}
 
-  RangeSurvey(Reader reader) {
+  RangeSurvey(RangeScan.Reader reader) {
     this.reader = reader;
   }
 
   /** Uses serializable reads, which load only one member. */
   public static RangeSurvey through(MemberLinks members) {
     return new RangeSurvey(
-        (from, to) -> {
+        (range, limit) -> {
           RangeRequest request =
               RangeRequest.newBuilder()
-                  .setKey(from)
-                  .setRangeEnd(to)
-                  .setLimit(1)
+                  .setKey(range.from())
+                  .setRangeEnd(range.to())
+                  .setLimit(limit)
+                  .setCountOnly(limit == 0)
                   .setSerializable(true)
                   .build();
           return members.first(
@@ -70,107 +56,45 @@ public final class RangeSurvey {
                       channel ->
                           KVGrpc.newBlockingStub(channel)
                               .withDeadlineAfter(MemberLink.ASKED.toMillis(), TimeUnit.MILLISECONDS)
-                              .withMaxInboundMessageSize(ResponseLimit.BYTES)
+                              .withMaxInboundMessageSize(Integer.MAX_VALUE)
                               .range(request)));
         });
   }
 
-  /** Counts the keys of a range, whose end is as in {@link #size}. */
-  public long count(String from, byte[] end) throws ClusterException, InterruptedException {
-    return reader.first(ByteString.copyFromUtf8(from), ByteString.copyFrom(end)).getCount();
+  public long count(ExistingKeys keys) throws ClusterException, InterruptedException {
+    return reader.read(KeyRange.of(keys), 0).getCount();
   }
 
   /** Counts the keys that do not start with this prefix. */
   public long countOutside(String prefix) throws ClusterException, InterruptedException {
-    ByteString inside = ByteString.copyFromUtf8(prefix);
-    return reader.first(UNBOUNDED, inside).getCount()
-        + reader.first(endOfPrefix(inside).orElseThrow(), UNBOUNDED).getCount();
+    KeyRange inside = KeyRange.under(ByteString.copyFromUtf8(prefix));
+    return reader.read(new KeyRange(UNBOUNDED, inside.from()), 0).getCount()
+        + reader.read(new KeyRange(inside.to(), UNBOUNDED), 0).getCount();
   }
 
   /**
-   * Counts the keys of a range, and estimates the size of the first {@code limit} of them.
+   * Reads what a client would read, once and in small pages.
    *
-   * @param end exclusive; empty for one key, and a zero byte for no upper bound
+   * @param maxBytes ends the measurement as soon as a response is known to be larger
    */
-  public Size size(String from, byte[] end, long limit)
-      throws ClusterException, InterruptedException {
-    List<Part> parts = new ArrayList<>();
-    read(ByteString.copyFromUtf8(from), ByteString.copyFrom(end), 0).ifPresent(parts::add);
-    long count = parts.stream().mapToLong(Part::keys).sum();
-    for (int reads = 1; reads < MAX_READS && parts.size() < MAX_SAMPLES; reads++) {
-      Optional<Integer> largest = largest(keysWithin(parts, limit));
-      if (largest.isEmpty()) {
-        break;
-      }
-      int at = largest.get();
-      parts.addAll(at, split(parts.remove(at)));
-    }
-    List<Long> within = keysWithin(parts, limit);
+  public Size size(Read read, long maxBytes) throws ClusterException, InterruptedException {
+    RangeScan scan = new RangeScan(reader, KeyRange.of(read.keys()));
+    long largestBytes = 0;
     long bytes = 0;
-    for (int i = 0; i < parts.size(); i++) {
-      bytes += within.get(i) * parts.get(i).pairBytes();
+    long left = read.limit();
+    while (scan.hasNext() && left > 0) {
+      if (bytes > maxBytes) {
+        return new Size(scan.keys(), bytes, false);
+      }
+      RangeResponse page = scan.next(left);
+      bytes += page.getKvsList().stream().mapToLong(KeyValue::getSerializedSize).sum();
+      largestBytes = Math.max(largestBytes, bytes);
+      left -= page.getKvsCount();
+      if (left == 0 && read.paged() && bytes <= maxBytes) {
+        left = read.limit();
+        bytes = 0;
+      }
     }
-    return new Size(count, bytes, largest(within).isPresent());
-  }
-
-  private static List<Long> keysWithin(List<Part> parts, long limit) {
-    List<Long> within = new ArrayList<>();
-    long left = limit;
-    for (Part part : parts) {
-      long keys = Math.min(left, part.keys());
-      within.add(keys);
-      left -= keys;
-    }
-    return within;
-  }
-
-  /** The index of the largest count; empty if each is at most 1, so that every key was read. */
-  private static Optional<Integer> largest(List<Long> counts) {
-    return counts.stream().filter(keys -> keys > 1).max(Long::compare).map(counts::indexOf);
-  }
-
-  /** Separates the keys that share one more byte with the first key from those that do not. */
-  private List<Part> split(Part part) throws ClusterException, InterruptedException {
-    int shared = part.sharedBytes() + 1;
-    Optional<ByteString> border =
-        shared > part.first().size()
-            ? Optional.of(part.first().concat(UNBOUNDED))
-            : endOfPrefix(part.first().substring(0, shared));
-    Optional<Part> rest =
-        border.isPresent() && isBelow(border.get(), part.to())
-            ? read(border.get(), part.to(), part.sharedBytes())
-            : Optional.empty();
-    // other clients may change the keys between two reads
-    long keys =
-        shared > part.first().size()
-            ? 1
-            : Math.max(1, part.keys() - rest.map(Part::keys).orElse(0L));
-    ByteString to = rest.isPresent() ? border.orElseThrow() : part.to();
-    List<Part> parts =
-        new ArrayList<>(List.of(new Part(part.first(), to, keys, part.pairBytes(), shared)));
-    rest.ifPresent(parts::add);
-    return parts;
-  }
-
-  private static boolean isBelow(ByteString key, ByteString end) {
-    return end.equals(UNBOUNDED)
-        || ByteString.unsignedLexicographicalComparator().compare(key, end) < 0;
-  }
-
-  /** The lowest key above all that have this prefix; empty if there is none. */
-  private static Optional<ByteString> endOfPrefix(ByteString prefix) {
-    ByteString end = ByteString.copyFrom(RangeEnd.ofPrefix(prefix.toByteArray()));
-    return end.equals(UNBOUNDED) ? Optional.empty() : Optional.of(end);
-  }
-
-  private Optional<Part> read(ByteString from, ByteString to, int sharedBytes)
-      throws ClusterException, InterruptedException {
-    RangeResponse response = reader.first(from, to);
-    return response.getKvsList().stream()
-        .findFirst()
-        .map(
-            pair ->
-                new Part(
-                    pair.getKey(), to, response.getCount(), pair.getSerializedSize(), sharedBytes));
+    return new Size(scan.keys(), largestBytes, true);
   }
 }

@@ -1,5 +1,6 @@
 package org.etcdbench.cluster;
 
+import com.google.common.collect.Lists;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
@@ -174,8 +175,12 @@ public final class RawEtcd implements AutoCloseable {
                 .build());
   }
 
-  /** Writes the same value under each of these keys, at most 128, at once. */
+  /** Writes the same value under each of these keys, in as few transactions as etcd accepts. */
   public void putAll(List<String> keys, String value) {
+    Lists.partition(keys, 128).forEach(part -> putAtOnce(part, value));
+  }
+
+  private void putAtOnce(List<String> keys, String value) {
     TxnRequest.Builder txn = TxnRequest.newBuilder();
     for (String key : keys) {
       txn.addSuccess(

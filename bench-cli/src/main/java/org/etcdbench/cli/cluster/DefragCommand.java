@@ -1,6 +1,7 @@
 package org.etcdbench.cli.cluster;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
@@ -9,17 +10,14 @@ import org.etcdbench.cluster.Allowance;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.cluster.MemberAddress;
 import org.etcdbench.cluster.MemberFacts;
-import org.etcdbench.cluster.existing.Fitness;
+import org.etcdbench.cluster.existing.OtherVoters;
 import org.etcdbench.cluster.grpc.Endpoint;
 import org.etcdbench.cluster.metrics.FactsFromMetrics;
 import org.etcdbench.cluster.operate.DefragListener;
 import org.etcdbench.cluster.operate.Operator;
 import org.etcdbench.cluster.operate.Snapshots;
-import org.etcdbench.core.result.ClusterSnapshot;
-import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.DefragReport;
 import org.etcdbench.core.result.member.DefragStep;
-import org.etcdbench.core.result.member.MemberEntry;
 import org.etcdbench.core.scenario.Outcome;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -50,6 +48,12 @@ public final class DefragCommand extends MemberCommand {
       description = "Allow defragmenting members that were not started by 'cluster up'.")
   private boolean allowed;
 
+  @Option(
+      names = "--allow-unreachable",
+      description =
+          "Defragment even if the state of an unreachable voter is unknown. If that voter is down, writes may stop while another member is defragmented.")
+  private boolean unreachable;
+
   public DefragCommand(Surroundings surroundings) {
     super(surroundings);
   }
@@ -65,43 +69,25 @@ public final class DefragCommand extends MemberCommand {
       throw new UsageException(
           "members do not serve requests during defragmentation, and not all of these are running members started by 'cluster up'; use --allow-defrag to defragment them anyway");
     }
-    requireOthersUp(target);
-    DefragReport report = operator.defragment(new DefragProgress());
+    OtherVoters guard = otherVoters(target);
+    Optional<String> objection = guard.objection();
+    if (objection.isPresent()) {
+      throw new ClusterException(
+          objection.get()
+              + "\nNothing was defragmented, because that could leave the cluster without a quorum. Start or reconnect every voting member first.");
+    }
+    DefragReport report = operator.defragment(guard, new DefragProgress());
     return Outcome.of(OperatorTables.defrag(report), report.complete())
         .withCoverage(operator, "defragmented");
   }
 
-  /** Blocking one member while a voter without an endpoint is down could cost the quorum. */
-  private void requireOthersUp(Target target) throws ClusterException, InterruptedException {
+  private OtherVoters otherVoters(Target target) {
     List<Endpoint> endpoints = target.members().stream().map(MemberAddress::endpoint).toList();
-    MemberFacts facts = new FactsFromMetrics(target.access(), target.time());
-    ClusterSnapshot cluster =
-        new Snapshots(endpoints, target.access(), target.time(), facts, 0).take(false);
-    if (!cluster.members().stream().allMatch(MemberStatus::answered)) {
-      // the defragmentation stops at these itself
-      return;
-    }
-    Fitness fitness = Fitness.of(cluster, endpoints, facts, Set.of(Allowance.UNREACHABLE));
-    Fitness strict = Fitness.of(cluster, endpoints, facts, Set.of());
-    List<MemberEntry> voters =
-        cluster.listed().orElse(List.of()).stream()
-            .filter(one -> !one.learner() && !one.proxy())
-            .toList();
-    List<String> down = fitness.missingAmong(voters);
-    if (!down.isEmpty()) {
-      throw new ClusterException(
-          String.join("; ", down)
-              + "; nothing was defragmented, because that could leave the cluster without a quorum; start or reconnect every voting member first");
-    }
-    for (MemberEntry voter : voters) {
-      if (strict.missing(voter).isPresent()) {
-        messages()
-            .warning(
-                "the health of member "
-                    + voter.id()
-                    + " is unknown; if it is down, defragmenting another member may interrupt writes");
-      }
-    }
+    return new OtherVoters(
+        new Snapshots(endpoints, target.access(), target.time(), MemberFacts.NONE, 0),
+        new FactsFromMetrics(target.access(), target.time()),
+        unreachable ? Set.of(Allowance.UNREACHABLE) : Set.of(),
+        target.time());
   }
 
   /** Prints each step immediately, because an interrupted command prints no table. */

@@ -2,12 +2,15 @@ package org.etcdbench.cli.options;
 
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cluster.ClusterException;
-import org.etcdbench.cluster.existing.OtherKeys;
+import org.etcdbench.cluster.existing.ClusterUse;
+import org.etcdbench.cluster.grpc.Endpoint;
+import org.etcdbench.cluster.metrics.MemberPages;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.time.Time;
-import org.etcdbench.core.util.Units;
 
 /** Guards the address that the original uses by default. On a control plane it is production. */
 public final class DefaultEndpoint {
@@ -20,9 +23,11 @@ public final class DefaultEndpoint {
    */
   public static void requireUnused(URI url, Access access, Time time) throws InterruptedException {
     String option = "--endpoints=" + url.getAuthority();
-    long keys;
+    Optional<ClusterUse.Evidence> use;
     try {
-      keys = OtherKeys.count(List.of(url), access, time);
+      use =
+          ClusterUse.find(
+              List.of(Endpoint.of(url)), MemberPages.atClientUrls(Map.of()), access, time);
     } catch (ClusterException e) {
       throw new UsageException(
           "without --endpoints, the cluster at the default address must be empty, which could not be checked: "
@@ -31,11 +36,11 @@ public final class DefaultEndpoint {
               + option
               + ", or start one with --members=3");
     }
-    if (keys > 0) {
+    if (use.isPresent()) {
       throw new UsageException(
-          "the cluster at the default address holds "
-              + Units.count(keys, "key")
-              + " of other programs, so it may be in production; to load it anyway, add "
+          "the cluster at the default address "
+              + use.get().text()
+              + ", so it may be in production; to load it anyway, add "
               + option);
     }
   }

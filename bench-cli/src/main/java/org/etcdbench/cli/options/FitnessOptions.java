@@ -24,7 +24,7 @@ public final class FitnessOptions {
   @Option(
       names = "--allow-unreachable",
       description =
-          "With --endpoints: accept an unreachable member that is not among them, if no other member reports its state. A member that is known to be down is always refused.")
+          "With --endpoints: accept an unreachable member that is not among them, if its state is unknown. A member that is known to be down is always refused.")
   private boolean unreachable;
 
   @Option(

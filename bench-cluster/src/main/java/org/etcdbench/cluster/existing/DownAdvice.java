@@ -18,7 +18,7 @@ import org.etcdbench.core.util.Words;
  */
 record DownAdvice(List<ListedMember> listed, List<MemberStatus> statuses, boolean secured) {
   /** A member without a leader has this among the errors of its status. */
-  private static final String NO_LEADER = "etcdserver: no leader";
+  static final String NO_LEADER = "etcdserver: no leader";
 
   /** Returns lines of advice on the members with these IDs; empty if none is listed. */
   List<String> about(List<String> ids) {

@@ -139,7 +139,7 @@ public final class ExistingClusters implements ClusterProvider {
       control.authenticate();
       control.keys().paceDeletions(true);
       Snapshots snapshots = new Snapshots(endpoints, access, time, facts, settings.hashUpToBytes());
-      requireFit(control, endpoints, snapshots);
+      requireFit(control, snapshots);
       RunPrefix prefix = new RunPrefix(settings.prefix());
       Optional<RunLease> lease =
           settings.readOnly() ? Optional.empty() : Optional.of(claim(control, prefix));
@@ -154,10 +154,11 @@ public final class ExistingClusters implements ClusterProvider {
           new KeyCleanup(
               new RunKeys(control.keys(), prefix.text()),
               control.keys().lateWrites(),
-              new StalledMembers(endpoints, control.keys(), snapshots, facts, settings.allowed()),
+              new StalledMembers(
+                  endpoints, control.keys(), snapshots, facts, settings.allowed(), time),
               time,
               this::report),
-          new SpaceReclaimer(snapshots, settings.urls(), access, time, settings.allowed()),
+          new SpaceReclaimer(snapshots, facts, settings.urls(), access, time, settings.allowed()),
           limitsWithoutQuota);
     } finally {
       if (!fit) {
@@ -336,7 +337,7 @@ public final class ExistingClusters implements ClusterProvider {
     return access.user().isPresent() || unnamed().stream().anyMatch(Endpoint::secured);
   }
 
-  private void requireFit(GrpcControlPlane control, List<Endpoint> endpoints, Snapshots snapshots)
+  private void requireFit(GrpcControlPlane control, Snapshots snapshots)
       throws ClusterException, InterruptedException {
     List<MemberStatus> statuses = requireAnswers(control);
     String diagnose =
@@ -354,7 +355,7 @@ public final class ExistingClusters implements ClusterProvider {
             time,
             () -> snapshots.take(false),
             taken -> taken.members().stream().allMatch(MemberStatus::answered));
-    Fitness fitness = Fitness.of(cluster, endpoints, facts, settings.allowed());
+    Fitness fitness = Fitness.of(cluster, facts, settings.allowed(), time);
     // after the first run, the database size already includes part of the estimated growth
     long growthBytes = prefixClaimed ? 0 : settings.growthBytes();
     List<String> refusals =

@@ -11,11 +11,12 @@ import org.etcdbench.cluster.GrowthAdvice;
 import org.etcdbench.cluster.MemberFacts;
 import org.etcdbench.cluster.QuotaLimits;
 import org.etcdbench.cluster.binary.VersionPrefix;
-import org.etcdbench.cluster.grpc.Endpoint;
+import org.etcdbench.cluster.existing.PeerConnectivity.State;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.ActiveAlarm;
 import org.etcdbench.core.result.member.MemberEntry;
+import org.etcdbench.core.time.Time;
 import org.etcdbench.core.util.Alike;
 import org.etcdbench.core.util.Words;
 
@@ -34,18 +35,19 @@ public final class Fitness {
   /**
    * Assesses a snapshot. Queries peer connectivity only if a member is unreachable.
    *
-   * @param endpoints the reachable members
-   * @param facts supplies their peer connectivity
+   * @param facts supplies the peer connectivity of the members that responded
    */
   public static Fitness of(
-      ClusterSnapshot cluster, List<Endpoint> endpoints, MemberFacts facts, Set<Allowance> allowed)
+      ClusterSnapshot cluster, MemberFacts facts, Set<Allowance> allowed, Time time)
       throws InterruptedException {
-    PeerConnectivity views = new PeerConnectivity();
-    if (!cluster.others().stream().allMatch(MemberStatus::answered)) {
-      for (Endpoint endpoint : endpoints) {
-        facts.of(endpoint).ifPresent(told -> views.add(endpoint.member(), told.peers()));
-      }
-    }
+    List<String> unreached =
+        cluster.others().stream().filter(one -> !one.answered()).map(MemberStatus::name).toList();
+    List<String> ids =
+        cluster.listed().orElse(List.of()).stream()
+            .filter(entry -> unreached.contains(entry.name()))
+            .map(MemberEntry::id)
+            .toList();
+    PeerConnectivity views = PeerConnectivity.ask(cluster.answered(), ids, facts, time);
     return new Fitness(cluster, views, allowed);
   }
 
@@ -90,7 +92,7 @@ public final class Fitness {
                     .collect(Collectors.joining(", ")));
   }
 
-  /** Returns an error message if a listed member is unstarted, disconnected or unreachable. */
+  /** Returns an error message if a listed member is not known to be up. */
   public Optional<String> missing(MemberEntry entry) {
     return missingAmong(List.of(entry)).stream().findFirst();
   }
@@ -113,9 +115,13 @@ public final class Fitness {
               + same.form("it", "them")
               + whyNotReached(same.members()));
     }
+    List<MemberEntry> cutOff = entries.stream().filter(this::cutOff).toList();
+    if (!cutOff.isEmpty()) {
+      messages.add(subject(cutOff) + " cut off from the leader");
+    }
     List<MemberEntry> unknown =
         silent.stream()
-            .filter(entry -> entry.started() && views.connected(entry.id()).isEmpty())
+            .filter(entry -> entry.started() && views.state(entry.id()) == State.UNKNOWN)
             .toList();
     if (!unknown.isEmpty() && !allowed.contains(Allowance.UNREACHABLE)) {
       messages.add(unreachable(unknown));
@@ -138,8 +144,15 @@ public final class Fitness {
         .toList();
   }
 
+  /** A member with an endpoint must also pass a linearizable read, which covers this case. */
+  private boolean cutOff(MemberEntry entry) {
+    return cluster.others().stream()
+        .anyMatch(
+            one -> one.id().equals(entry.id()) && one.errors().contains(DownAdvice.NO_LEADER));
+  }
+
   private boolean disconnected(MemberEntry entry) {
-    return entry.started() && !views.connected(entry.id()).orElse(true);
+    return entry.started() && views.state(entry.id()) == State.DOWN;
   }
 
   private static String unstarted(List<MemberEntry> entries) {
@@ -156,10 +169,12 @@ public final class Fitness {
   private String unreachable(List<MemberEntry> entries) {
     boolean one = entries.size() == 1;
     return subject(entries)
-        + " unreachable, and no other member reports whether "
+        + " unreachable, and no other member shows that "
         + (one ? "it is running" : "they are running")
         + whyNotReached(entries)
         + (one ? "; specify its endpoint" : "; specify their endpoints")
+        // only the leader receives from every member
+        + (cluster.answered().stream().anyMatch(MemberStatus::leader) ? "" : " or the leader's")
         + ", or use "
         + Allowance.UNREACHABLE.option();
   }

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.etcdbench.cluster.Allowance;
 import org.etcdbench.cluster.ClusterException;
+import org.etcdbench.cluster.MemberFacts;
 import org.etcdbench.cluster.QuotaLimits;
 import org.etcdbench.cluster.operate.DefragListener;
 import org.etcdbench.cluster.operate.Operator;
@@ -41,6 +42,7 @@ final class SpaceReclaimer {
       };
 
   private final Snapshots snapshots;
+  private final MemberFacts facts;
   private final List<URI> urls;
   private final Access access;
   private final Time time;
@@ -48,8 +50,14 @@ final class SpaceReclaimer {
   private final List<String> sentences = new ArrayList<>();
 
   SpaceReclaimer(
-      Snapshots snapshots, List<URI> urls, Access access, Time time, Set<Allowance> allowed) {
+      Snapshots snapshots,
+      MemberFacts facts,
+      List<URI> urls,
+      Access access,
+      Time time,
+      Set<Allowance> allowed) {
     this.snapshots = snapshots;
+    this.facts = facts;
     this.urls = urls;
     this.access = access;
     this.time = time;
@@ -111,7 +119,8 @@ final class SpaceReclaimer {
   }
 
   private void defragment(Operator operator) throws InterruptedException {
-    DefragReport report = operator.defragment(NO_LISTENER);
+    DefragReport report =
+        operator.defragment(new OtherVoters(snapshots, facts, allowed, time), NO_LISTENER);
     for (DefragStep step : report.steps()) {
       sentences.add(
           step.outcome() == DefragStep.Outcome.DONE

@@ -16,6 +16,7 @@ import org.etcdbench.cluster.PrefixKeys;
 import org.etcdbench.cluster.grpc.Endpoint;
 import org.etcdbench.cluster.operate.Snapshots;
 import org.etcdbench.core.result.ClusterSnapshot;
+import org.etcdbench.core.time.Time;
 
 /** Detects stalled members. Best effort, because some may have no reachable client URL. */
 final class StalledMembers implements KeyCleanup.StallDetector {
@@ -29,6 +30,7 @@ final class StalledMembers implements KeyCleanup.StallDetector {
   private final Snapshots snapshots;
   private final MemberFacts facts;
   private final Set<Allowance> allowed;
+  private final Time time;
   private boolean packetsLost;
 
   StalledMembers(
@@ -36,12 +38,14 @@ final class StalledMembers implements KeyCleanup.StallDetector {
       PrefixKeys keys,
       Snapshots snapshots,
       MemberFacts facts,
-      Set<Allowance> allowed) {
+      Set<Allowance> allowed,
+      Time time) {
     this.endpoints = endpoints;
     this.keys = keys;
     this.snapshots = snapshots;
     this.facts = facts;
     this.allowed = allowed;
+    this.time = time;
   }
 
   @Override
@@ -78,7 +82,7 @@ final class StalledMembers implements KeyCleanup.StallDetector {
   private List<String> others() throws InterruptedException {
     Set<String> known = endpoints.stream().map(Endpoint::member).collect(Collectors.toSet());
     ClusterSnapshot cluster = snapshots.take(false);
-    Fitness fitness = Fitness.of(cluster, endpoints, facts, allowed);
+    Fitness fitness = Fitness.of(cluster, facts, allowed, time);
     return cluster.listed().orElse(List.of()).stream()
         .filter(member -> !known.contains(member.name()))
         .flatMap(member -> fitness.missing(member).stream())

@@ -19,15 +19,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads a member's quota and active peers from its metrics, by default at its client URL. Returns
- * no facts if the metrics are unavailable. Thread-safe.
+ * Reads a member's quota and peers from its metrics, by default at its client URL. Returns no facts
+ * if the metrics are unavailable. Thread-safe.
  */
 public final class FactsFromMetrics implements MemberFacts {
   private static final Logger log = LoggerFactory.getLogger(FactsFromMetrics.class);
 
   private static final String REMOTE = "Remote";
+  private static final String FROM = "From";
   private static final Set<String> WANTED =
-      Set.of(EtcdMetric.QUOTA_BYTES.id(), EtcdMetric.ACTIVE_PEERS.id());
+      Set.of(
+          EtcdMetric.QUOTA_BYTES.id(),
+          EtcdMetric.ACTIVE_PEERS.id(),
+          EtcdMetric.PEER_RECEIVED_BYTES.id());
 
   private final PageClient client;
   private final Function<Endpoint, MetricsTarget> targets;
@@ -56,7 +60,8 @@ public final class FactsFromMetrics implements MemberFacts {
   }
 
   static Facts facts(String page) throws PageFormatException {
-    Map<String, Boolean> peers = new HashMap<>();
+    Map<String, Boolean> active = new HashMap<>();
+    Map<String, Double> received = new HashMap<>();
     List<Long> quotas = new ArrayList<>();
     TextFormat.read(
         page,
@@ -64,10 +69,14 @@ public final class FactsFromMetrics implements MemberFacts {
         sample -> {
           if (sample.name().equals(EtcdMetric.QUOTA_BYTES.id())) {
             quotas.add(Math.round(sample.value()));
+          } else if (sample.name().equals(EtcdMetric.ACTIVE_PEERS.id())) {
+            active.put(sample.labels().getOrDefault(REMOTE, ""), sample.value() > 0);
           } else {
-            peers.put(sample.labels().getOrDefault(REMOTE, ""), sample.value() > 0);
+            received.put(sample.labels().getOrDefault(FROM, ""), sample.value());
           }
         });
+    Map<String, Peer> peers = new HashMap<>();
+    active.forEach((id, link) -> peers.put(id, new Peer(link, received.getOrDefault(id, 0.0))));
     // A quota of 0 means that it is disabled.
     return new Facts(quotas.stream().mapToLong(Long::longValue).filter(q -> q > 0).max(), peers);
   }

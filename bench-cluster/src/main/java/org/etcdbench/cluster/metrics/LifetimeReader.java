@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import org.etcdbench.cluster.MemberLink;
 import org.etcdbench.core.access.Access;
@@ -51,6 +52,11 @@ public final class LifetimeReader {
       return metrics.get(key) instanceof MetricReading.Histogram histogram
           ? Optional.of(histogram)
           : Optional.empty();
+    }
+
+    /** The number of keys in the member's store; empty if it is not reported. */
+    public OptionalLong keys() {
+      return value(EtcdMetric.KEYS.id()).stream().mapToLong(Math::round).findFirst();
     }
 
     /** The value of the counter or gauge with this key, if present. */

@@ -77,6 +77,11 @@ public final class PageClient {
       return nowNs;
     }
 
+    /** The HTTP status code. */
+    public int status() {
+      return status;
+    }
+
     /** The body size before decompression. */
     public int sizeBytes() {
       return body.length;

@@ -30,13 +30,15 @@ final class Defragmentation {
   private static final Duration PROBE_PAUSE = Duration.ofMillis(1);
 
   private final MemberLinks members;
+  private final DefragGuard guard;
   private final DefragListener listener;
   private final Time time;
   private final List<MemberLink> waiting;
   private final List<DefragStep> steps = new ArrayList<>();
 
-  Defragmentation(MemberLinks members, DefragListener listener, Time time) {
+  Defragmentation(MemberLinks members, DefragGuard guard, DefragListener listener, Time time) {
     this.members = members;
+    this.guard = guard;
     this.listener = listener;
     this.time = time;
     this.waiting = new ArrayList<>(members.links());
@@ -70,6 +72,10 @@ final class Defragmentation {
 
   /** Defragments the next member. Returns the reason to stop, if any. */
   private Optional<String> next() throws InterruptedException {
+    Optional<String> objection = guard.objection();
+    if (objection.isPresent()) {
+      return objection;
+    }
     List<MemberStatus> statuses = statuses();
     List<MemberStatus> candidates =
         statuses.stream().filter(status -> isWaiting(status.endpoint())).toList();

@@ -302,8 +302,9 @@ public final class Operator implements AutoCloseable {
    * Defragments the members one at a time, leader last, and stops if any is unhealthy. May take
    * minutes. An interrupt does not cancel the defragmentation in progress.
    */
-  public DefragReport defragment(DefragListener listener) throws InterruptedException {
-    return new Defragmentation(members, listener, time).run();
+  public DefragReport defragment(DefragGuard guard, DefragListener listener)
+      throws InterruptedException {
+    return new Defragmentation(members, guard, listener, time).run();
   }
 
   @Override

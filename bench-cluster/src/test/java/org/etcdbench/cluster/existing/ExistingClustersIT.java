@@ -358,14 +358,16 @@ class ExistingClustersIT {
       if (!endpoint.member().equals(victim)) {
         Await.until(
             "the loss of a peer",
-            () -> facts.of(endpoint).orElseThrow().peers().containsValue(false));
+            () ->
+                facts.of(endpoint).orElseThrow().peers().values().stream()
+                    .anyMatch(peer -> !peer.active()));
       }
     }
   }
 
   @Test
   @SystemTest
-  void usesPeerConnectivityForAnUnreachableMember(
+  void acceptsAnUnreachableMemberOnlyWhileTheLeaderReceivesFromIt(
       @TempDir(factory = EtcdForTests.TempDirs.class) Path workRoot) throws Exception {
     try (LocalClusters clusters =
             secondCluster(
@@ -373,10 +375,24 @@ class ExistingClustersIT {
                 EtcdForTests.version("3.5").path(),
                 "--advertise-client-urls=http://127.0.0.1:1");
         Cluster theirs = clusters.open(3, "nat")) {
-      List<URI> one = urls(theirs).subList(0, 1);
+      String leader = theirs.control().leadership().leader();
+      List<URI> one =
+          theirs.endpoints().stream()
+              .filter(endpoint -> endpoint.member().equals(leader))
+              .map(Endpoint::uri)
+              .toList();
 
       try (Cluster opened = existing(one).open(3, "r1")) {
         assertThat(opened.snapshot(false).others()).hasSize(2).noneMatch(MemberStatus::answered);
+      }
+
+      String follower = leader.equals("m3") ? "m2" : "m3";
+      ProcessHandle frozen = EtcdProcesses.member(workRoot, follower);
+      EtcdProcesses.pause(frozen);
+      try {
+        refuses(existing(one), "member " + follower + " (");
+      } finally {
+        EtcdProcesses.resume(frozen);
       }
     }
   }

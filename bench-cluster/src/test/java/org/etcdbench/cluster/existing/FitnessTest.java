@@ -5,21 +5,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.etcdbench.cluster.Allowance;
 import org.etcdbench.cluster.GrowthAdvice;
+import org.etcdbench.cluster.MemberFacts;
+import org.etcdbench.cluster.MemberFacts.Peer;
 import org.etcdbench.cluster.binary.VersionPrefix;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.member.ActiveAlarm;
 import org.etcdbench.core.result.member.MemberEntry;
+import org.etcdbench.core.time.ManualTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class FitnessTest {
   private static final long MIB = 1 << 20;
+  private static final Peer ACTIVE = new Peer(true, 1_000);
+  private static final Peer LOST = new Peer(false, 1_000);
 
   private final PeerConnectivity views = new PeerConnectivity();
 
@@ -76,22 +84,53 @@ class FitnessTest {
   void refusesAMemberOfUnknownStateUnlessAllowed() {
     assertThat(refusals(withoutM2()))
         .containsExactly(
-            "member m2 (id-m2) is unreachable, and no other member reports whether it is running"
-                + " (http://m2:2379: refused); specify its endpoint, or use --allow-unreachable");
+            "member m2 (id-m2) is unreachable, and no other member shows that it is running"
+                + " (http://m2:2379: refused); specify its endpoint or the leader's, or use --allow-unreachable");
     assertThat(refusals(withoutM2(), Allowance.UNREACHABLE)).isEmpty();
   }
 
-  @Test
-  void acceptsAMemberThatItsPeersAreConnectedTo() {
-    views.add("m1", Map.of("id-m2", true));
+  @ParameterizedTest
+  @CsvSource({"3.4.23, true", "3.5.30, false", "3.5.37, true"})
+  void trustsAnActiveLinkOnlyInAVersionThatClosesASilentOne(String version, boolean accepted) {
+    views.add("m1", version, Map.of("id-m2", ACTIVE));
+    views.add("m1", version, Map.of("id-m2", ACTIVE));
 
-    assertThat(refusals(withoutM2())).isEmpty();
+    assertThat(refusals(withoutM2()).isEmpty()).isEqualTo(accepted);
+    assertThat(refusals(withoutM2(), Allowance.UNREACHABLE)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, false", "40, true"})
+  void acceptsASilentMemberOnlyIfAPeerStillReceivesFromIt(int bytesPerScrape, boolean accepted)
+      throws InterruptedException {
+    AtomicInteger received = new AtomicInteger(1_000);
+    MemberFacts facts =
+        member ->
+            Optional.of(
+                new MemberFacts.Facts(
+                    OptionalLong.empty(),
+                    Map.of("id-m2", new Peer(true, received.addAndGet(bytesPerScrape)))));
+
+    Fitness fitness = Fitness.of(withoutM2(), facts, Set.of(), new ManualTime());
+
+    assertThat(fitness.missing(entry("m2")).isEmpty()).isEqualTo(accepted);
+  }
+
+  @Test
+  void refusesAMemberWithoutAnEndpointThatRespondsButHasNoLeader() {
+    ClusterSnapshot cluster =
+        cluster(
+            List.of(member("m1", "3.5.16", 1, 100)),
+            List.of(member("m2", "3.5.16", 1, 100).withError("etcdserver: no leader")),
+            List.of(entry("m1"), entry("m2")));
+
+    assertThat(refusals(cluster, Allowance.UNREACHABLE)).singleElement().asString().contains("m2");
   }
 
   @Test
   void refusesAMemberThatAnotherLostEvenIfUnreachableOnesAreAllowed() {
-    views.add("m1", Map.of("id-m2", false));
-    views.add("m3", Map.of("id-m2", true));
+    views.add("m1", "3.4.23", Map.of("id-m2", LOST));
+    views.add("m3", "3.4.23", Map.of("id-m2", ACTIVE));
 
     assertThat(refusals(withoutM2(), Allowance.UNREACHABLE))
         .containsExactly(
@@ -251,7 +290,7 @@ class FitnessTest {
             List.of(member("m1", "3.5.16", 1, 100)),
             silent.stream().map(name -> MemberStatus.silent(name, name + ":1", "refused")).toList(),
             silent.stream().map(FitnessTest::entry).toList());
-    views.add("m1", Map.of("id-m2", false, "id-m4", false));
+    views.add("m1", "3.5.16", Map.of("id-m2", LOST, "id-m4", LOST));
 
     assertThat(refusals(cluster))
         .satisfiesExactly(

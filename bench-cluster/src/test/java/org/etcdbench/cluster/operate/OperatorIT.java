@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.etcdbench.cluster.Cluster;
@@ -125,7 +126,7 @@ class OperatorIT {
             .containsExactly(false, true);
         assertThat(operator.health()).hasSize(2).allMatch(MemberHealth::healthy);
 
-        DefragReport report = operator.defragment(NO_LISTENER);
+        DefragReport report = operator.defragment(Optional::empty, NO_LISTENER);
 
         assertThat(report.complete()).as("%s", report).isTrue();
         assertThat(report.steps())
@@ -187,7 +188,7 @@ class OperatorIT {
         assertThat(operator.members()).hasSize(3);
         assertThat(operator.alarms()).isEmpty();
 
-        DefragReport defrag = operator.defragment(NO_LISTENER);
+        DefragReport defrag = operator.defragment(Optional::empty, NO_LISTENER);
         assertThat(defrag.complete()).isFalse();
         assertThat(defrag.trouble()).contains(killed.uri() + " is not healthy", "refused");
         assertThat(defrag.steps()).hasSize(3).allMatch(step -> step.outcome() == Outcome.NOT_DONE);
@@ -268,7 +269,7 @@ class OperatorIT {
           .allMatch(health -> health.error().contains("active alarm NOSPACE on member "));
       assertThat(operator.statuses()).allMatch(status -> !status.errors().isEmpty());
       // defragmentation is the cure for NOSPACE, so the alarm must not block it
-      assertThat(operator.defragment(NO_LISTENER).complete()).isTrue();
+      assertThat(operator.defragment(Optional::empty, NO_LISTENER).complete()).isTrue();
 
       assertThat(operator.disarm()).isNotEmpty().allMatch(alarm -> alarm.kind().equals("NOSPACE"));
 
@@ -301,7 +302,7 @@ class OperatorIT {
       String leader = cluster.control().leadership().leader();
       List<String> listener = new ArrayList<>();
 
-      DefragReport report = operator.defragment(new StatusService(listener));
+      DefragReport report = operator.defragment(Optional::empty, new StatusService(listener));
 
       assertThat(report.complete()).isTrue();
       assertThat(report.steps()).extracting(DefragStep::leader).containsExactly(false, false, true);

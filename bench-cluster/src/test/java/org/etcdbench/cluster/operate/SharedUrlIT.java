@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Optional;
 import org.etcdbench.cluster.Cluster;
 import org.etcdbench.cluster.EtcdForTests;
 import org.etcdbench.cluster.EtcdProcesses;
@@ -108,7 +109,7 @@ class SharedUrlIT {
           .doesNotHaveDuplicates();
       assertThat(all.health()).hasSize(3).allMatch(MemberHealth::healthy);
       assertThat(all.hashes().verdict()).isEqualTo(DataHashes.Verdict.EQUAL);
-      assertThat(all.defragment(NO_LISTENER).complete()).isTrue();
+      assertThat(all.defragment(Optional::empty, NO_LISTENER).complete()).isTrue();
     }
   }
 
@@ -131,7 +132,8 @@ class SharedUrlIT {
                     .contains("refused");
               });
       assertThat(all.hashes().verdict()).isEqualTo(DataHashes.Verdict.UNKNOWN);
-      assertThat(all.defragment(NO_LISTENER).trouble()).contains("member " + victim + ": ");
+      assertThat(all.defragment(Optional::empty, NO_LISTENER).trouble())
+          .contains("member " + victim + ": ");
     }
   }
 
@@ -174,7 +176,7 @@ class SharedUrlIT {
       assertThat(hashes.members())
           .extracting(MemberHash::error)
           .containsExactly("", error, "", "not checked: m3 is not among the endpoints");
-      DefragReport report = operator.defragment(NO_LISTENER);
+      DefragReport report = operator.defragment(Optional::empty, NO_LISTENER);
       assertThat(report.trouble()).contains(shared.url() + " is not healthy (" + error);
       assertThat(report.steps()).allMatch(step -> step.outcome() == DefragStep.Outcome.NOT_DONE);
     }

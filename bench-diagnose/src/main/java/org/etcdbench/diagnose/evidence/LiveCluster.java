@@ -144,14 +144,18 @@ record LiveCluster(Operator operator, Access access, List<URI> metricsUrls, Time
       throws InterruptedException {
     PageClient client = new PageClient(time, TIMEOUT, access.tls().sslContext());
     long secondNs = time.nanoTime() + interval.toNanos();
-    List<MetricsDump> dumps = new ArrayList<>(scrape(client, pages, found));
+    List<MetricsDump> dumps = new ArrayList<>(observe(scrape(client, pages, found), outputs));
+    if (!dumps.isEmpty()) {
+      time.sleepUntil(secondNs);
+      dumps.addAll(observe(scrape(client, pages, found), outputs));
+    }
+    return dumps;
+  }
+
+  private List<MetricsDump> observe(List<MetricsDump> dumps, Outputs outputs) {
     for (MetricsDump dump : dumps) {
       dump.memberId()
           .ifPresent(id -> outputs.add(Context.live(time.now()), List.of(new Page(id, dump))));
-    }
-    if (!dumps.isEmpty()) {
-      time.sleepUntil(secondNs);
-      dumps.addAll(scrape(client, pages, found));
     }
     return dumps;
   }

@@ -67,7 +67,7 @@ record ClusterStatusSample(
         endpoints,
         health,
         snapshot,
-        Fitness.of(snapshot, endpoints, facts, settings.allowed()),
+        Fitness.of(snapshot, facts, settings.allowed(), time),
         metrics);
   }
 

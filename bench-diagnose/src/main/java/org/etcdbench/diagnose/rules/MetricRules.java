@@ -341,7 +341,7 @@ public final class MetricRules {
                   unapplied,
                   member + " has " + Units.number((long) unapplied) + " entries to apply.")));
     }
-    dump.label(EtcdMetric.SERVER_VERSION, "server_version")
+    dump.version()
         .flatMap(version -> KnownBugs.of(Source.METRICS, member, version))
         .ifPresent(found::add);
   }

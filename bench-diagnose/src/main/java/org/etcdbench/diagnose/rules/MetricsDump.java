@@ -11,6 +11,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -31,6 +32,9 @@ public record MetricsDump(String source, Map<Series, Double> values)
     implements WatcherDelays.Counts {
   /** Names the period of a single dump, to complete a sentence about its member. */
   static final String SINCE_START = "since its start";
+
+  /** Just above the resolution of {@link #uptime}. */
+  private static final Duration RECENT = Duration.ofMinutes(3);
 
   /** A metric with its labels. */
   public record Series(String name, Map<String, String> labels) {}
@@ -97,6 +101,32 @@ public record MetricsDump(String source, Map<Series, Double> values)
         .forEach(
             one -> peers.put(one.getKey().labels().getOrDefault("Remote", ""), one.getValue() > 0));
     return peers;
+  }
+
+  /**
+   * The IDs of the peers from which the member received messages between its last two dumps. Empty
+   * unless these are known to be close in time, because a peer may have stopped since the first.
+   */
+  public static Set<String> recentSenders(List<MetricsDump> ofOneMember) {
+    List<MetricsDump> dumps = ofOneMember.stream().sorted(byAge()).toList();
+    if (dumps.size() < 2) {
+      return Set.of();
+    }
+    MetricsDump earlier = dumps.get(dumps.size() - 2);
+    MetricsDump last = dumps.get(dumps.size() - 1);
+    Optional<Duration> gap = last.uptime().flatMap(end -> earlier.uptime().map(end::minus));
+    if (gap.isEmpty() || gap.get().compareTo(RECENT) > 0) {
+      return Set.of();
+    }
+    return last.since(earlier).stream()
+        .flatMap(increase -> increase.named(EtcdMetric.PEER_RECEIVED_BYTES.id()))
+        .filter(one -> one.getValue() > 0 && earlier.values.containsKey(one.getKey()))
+        .map(one -> one.getKey().labels().getOrDefault("From", ""))
+        .collect(Collectors.toSet());
+  }
+
+  public Optional<String> version() {
+    return label(EtcdMetric.SERVER_VERSION, "server_version");
   }
 
   public Optional<String> memberId() {

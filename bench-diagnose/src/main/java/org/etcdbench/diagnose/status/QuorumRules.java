@@ -3,7 +3,7 @@ package org.etcdbench.diagnose.status;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,9 +11,11 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.cluster.binary.PeerTimeouts;
 import org.etcdbench.core.util.Words;
 import org.etcdbench.diagnose.fault.Fault;
 import org.etcdbench.diagnose.rules.Conclusions;
+import org.etcdbench.diagnose.rules.MetricsDump;
 import org.etcdbench.diagnose.rules.Problem;
 import org.etcdbench.diagnose.rules.Quorum;
 import org.etcdbench.diagnose.rules.Signal;
@@ -133,28 +135,49 @@ final class QuorumRules {
 
   /** Asks the other members' metrics, unless the member itself has answered since. */
   private State byPeers(MemberCondition member, boolean answered) {
-    List<String> connected = new ArrayList<>();
-    List<String> unconnected = new ArrayList<>();
+    Set<MemberCondition> connected = new LinkedHashSet<>();
+    Set<MemberCondition> unconnected = new LinkedHashSet<>();
     for (MemberCondition peer : members) {
       for (Seen<Page> page : Timeline.latest(peer.member().all(Page.class))) {
         if (!peer.equals(member)
             && isRecent(page.when())
             && member.answers().allMatch(answer -> answer.isBefore(page.when()))) {
           isConnected(page.what(), member.member())
-              .ifPresent(active -> (active ? connected : unconnected).add(peer.name()));
+              .ifPresent(active -> (active ? connected : unconnected).add(peer));
         }
       }
     }
-    if (connected.isEmpty() && !unconnected.isEmpty()) {
+    if (connected.stream().anyMatch(peer -> answered || showsUp(peer, member.member()))) {
+      return State.UP;
+    }
+    if (!unconnected.isEmpty()) {
       String sentence =
           "%s %s no connection to %s."
               .formatted(
-                  Words.list(unconnected), unconnected.size() == 1 ? "has" : "have", member.name());
+                  Words.list(unconnected.stream().map(MemberCondition::name).toList()),
+                  unconnected.size() == 1 ? "has" : "have",
+                  member.name());
       found.add(
           Problem.of(Fault.MEMBER_DOWN, Source.METRICS.on(member.name(), Signal.UP, 0, sentence)));
       return State.DOWN;
     }
-    return answered || !connected.isEmpty() ? State.UP : State.UNKNOWN;
+    return answered ? State.UP : State.UNKNOWN;
+  }
+
+  /** Whether a peer that has an active link to the member would have noticed its silence. */
+  private static boolean showsUp(MemberCondition peer, Member member) {
+    List<MetricsDump> dumps =
+        peer.member().all(Page.class).stream().map(page -> page.what().dump()).toList();
+    List<String> versions =
+        Stream.concat(
+                dumps.stream().flatMap(dump -> dump.version().stream()),
+                peer.status().stream().map(status -> status.what().state().version()))
+            .filter(version -> !version.isEmpty())
+            .toList();
+    return (!versions.isEmpty() && versions.stream().allMatch(PeerTimeouts::applyIn))
+        || MetricsDump.recentSenders(dumps).stream()
+            .map(Addresses::key)
+            .anyMatch(member.id().map(Addresses::key).orElseThrow()::equals);
   }
 
   /** A removed peer stays in the metrics until the member restarts. */

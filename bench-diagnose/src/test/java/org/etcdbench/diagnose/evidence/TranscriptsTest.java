@@ -7,7 +7,6 @@ import static org.etcdbench.diagnose.evidence.DiagnoserTest.resource;
 import static org.etcdbench.diagnose.evidence.DiagnoserTest.serious;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -305,9 +304,9 @@ class TranscriptsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 3, 0, 1", "0, 2, 1, 0"})
-  void oneMembersMetricsShowWhichPeersAreDown(int connected, int up, int down, int further)
-      throws Exception {
+  @CsvSource({"3.5.37, 1, 3, 0", "3.5.37, 0, 2, 1", "3.5.30, 1, 1, 0", "3.5.30, 0, 1, 1"})
+  void anActiveLinkCountsOnlyInAVersionThatClosesASilentOne(
+      String version, int connected, int up, int down) throws Exception {
     String page =
         """
         etcd_network_active_peers{Local="a1",Remote="b2"} 1
@@ -316,13 +315,37 @@ class TranscriptsTest {
         etcd_server_id{server_id="a1"} 1
         """;
 
-    Quorum quorum =
-        Objects.requireNonNull(
-            diagnose(LIST, row("http://a:2379", "a1", true, 6, 9, ""), page.formatted(connected))
-                .quorum());
+    String status =
+        row("http://a:2379", "a1", true, 6, 9, "").replaceFirst("3\\.5\\.\\d+", version);
 
-    assertThat(quorum).isEqualTo(new Quorum(3, up, down, true));
-    assertThat(quorum.furtherFailures()).contains(further);
+    assertThat(diagnose(LIST, status, page.formatted(connected)).quorum())
+        .isEqualTo(new Quorum(3, up, down, true));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"900, 120, 3", "500, 120, 2", "900, 3600, 1"})
+  void bytesFromAPeerShowThatItIsUpOnlyIfTheyGrewRecently(int bytes, int laterSec, int up)
+      throws Exception {
+    String page =
+        """
+        etcd_network_active_peers{Local="a1",Remote="b2"} 1
+        etcd_network_active_peers{Local="a1",Remote="c3"} 1
+        etcd_network_peer_received_bytes_total{From="b2"} %s
+        etcd_network_peer_received_bytes_total{From="c3"} %s
+        etcd_server_id{server_id="a1"} 1
+        go_memstats_last_gc_time_seconds %s
+        process_cpu_seconds_total %3$s
+        process_start_time_seconds 1000
+        """;
+
+    ClusterDiagnosis diagnosis =
+        diagnose(
+            LIST,
+            row("http://a:2379", "a1", true, 6, 9, ""),
+            page.formatted(500, 500, 2000),
+            page.formatted(900, bytes, 2000 + laterSec));
+
+    assertThat(diagnosis.quorum()).isEqualTo(new Quorum(3, up, 0, true));
   }
 
   @Test

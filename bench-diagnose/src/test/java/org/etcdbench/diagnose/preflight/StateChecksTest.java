@@ -21,6 +21,7 @@ import org.etcdbench.core.result.member.Check.Topic;
 import org.etcdbench.core.result.member.Check.Verdict;
 import org.etcdbench.core.result.member.MemberEntry;
 import org.etcdbench.core.result.member.MemberHealth;
+import org.etcdbench.core.time.ManualTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,7 +65,7 @@ class StateChecksTest {
             endpoints,
             health,
             snapshot,
-            Fitness.of(snapshot, endpoints, facts, Set.of()),
+            Fitness.of(snapshot, facts, Set.of(), new ManualTime()),
             NO_METRICS));
   }
 
@@ -136,7 +137,7 @@ class StateChecksTest {
     ClusterSnapshot snapshot =
         new ClusterSnapshot(null, List.of(refused), List.of(), entries("m1"), List.of(), null, "");
     List<MemberHealth> health = List.of(new MemberHealth(refused.endpoint(), true, 1_500_000, ""));
-    Fitness fitness = Fitness.of(snapshot, List.of(M1), MemberFacts.NONE, Set.of());
+    Fitness fitness = Fitness.of(snapshot, MemberFacts.NONE, Set.of(), new ManualTime());
 
     Check check =
         new StateChecks(new ClusterStatusSample(List.of(M1), health, snapshot, fitness, NO_METRICS))
@@ -168,7 +169,10 @@ class StateChecksTest {
             null,
             "");
     MemberFacts apart =
-        asked -> Optional.of(new MemberFacts.Facts(OptionalLong.empty(), Map.of("id-m2", false)));
+        asked ->
+            Optional.of(
+                new MemberFacts.Facts(
+                    OptionalLong.empty(), Map.of("id-m2", new MemberFacts.Peer(false, 0))));
 
     Check unnamed = checks(there, MemberFacts.NONE).members();
     assertThat(unnamed.verdict()).isEqualTo(Verdict.WARN);

@@ -61,8 +61,7 @@ final class KeysRead {
     }
     ExistingKeys range = list.data().existingKeys().orElseThrow();
     try {
-      return OptionalLong.of(
-          RangeSurvey.through(members.links()).count(range.from(), range.rangeEnd()));
+      return OptionalLong.of(RangeSurvey.through(members.links()).count(range));
     } catch (ClusterException e) {
       return OptionalLong.empty();
     }
