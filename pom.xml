@@ -433,6 +433,8 @@
             <excludedEnvironmentVariables>${tests.hiddenVariables},ETCD_BENCH_ETCD,ETCD_BENCH_CACHE,XDG_CACHE_HOME,HOME</excludedEnvironmentVariables>
             <systemPropertyVariables>
               <user.home>${tests.home}</user.home>
+              <!-- does not exist, so the checks of memory ignore other programs -->
+              <etcdbench.memoryRoot>${project.build.directory}/no-machine</etcdbench.memoryRoot>
             </systemPropertyVariables>
             <environmentVariables>
               <LC_ALL>${tests.locale}</LC_ALL>
@@ -454,6 +456,7 @@
             <excludedEnvironmentVariables>${tests.hiddenVariables}</excludedEnvironmentVariables>
             <systemPropertyVariables>
               <tests.tier>${tests.tier}</tests.tier>
+              <etcdbench.memoryRoot>${project.build.directory}/no-machine</etcdbench.memoryRoot>
               <!-- ends a test that hangs; no test is meant to come near it -->
               <junit.jupiter.execution.timeout.default>10m</junit.jupiter.execution.timeout.default>
             </systemPropertyVariables>

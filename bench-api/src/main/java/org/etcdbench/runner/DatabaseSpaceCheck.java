@@ -23,7 +23,7 @@ import org.etcdbench.core.util.Units;
  * Refuses a {@code db-size} that does not fit. etcd maps its whole database into memory, so a run
  * with less memory would measure page faults.
  *
- * @param memoryBytes physical memory; empty if unknown or the members run elsewhere
+ * @param memoryBytes available memory; empty if unknown or the members run elsewhere
  * @param dataDiskBytes free space for member data; empty if unknown or the members run elsewhere
  * @param cacheDiskBytes free space for building databases; empty if unknown or none are built
  * @param oneDisk whether the data and the cache share a file system
@@ -69,7 +69,7 @@ record DatabaseSpaceCheck(
             * databases.stream().mapToDouble(DatabaseSpaceCheck::memoryEach).max().orElseThrow(),
         memoryBytes,
         "of memory" + forMembers,
-        "is installed; reduce db-size or members, or use --cluster ssh");
+        "is available; free some memory, reduce db-size or members, or use --cluster ssh");
     // the member that builds a database also writes all of it to its log
     ResourceCheck.requireFits(
         subject,

@@ -10,9 +10,9 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.util.Units;
 
 /**
- * Checks that the load generator and its local members fit in memory together. A member's need
- * depends on its build and on how fast it writes, so a run is refused only below the least that was
- * measured, and gets a warning below the usual amount.
+ * Checks that the load generator and its local members fit in the memory that other programs leave.
+ * A member's need depends on its build and on how fast it writes, so a run is refused only below
+ * the least that was measured, and gets a warning below the usual amount.
  *
  * @param generators the processes like this one that run at the same time
  */
@@ -75,7 +75,7 @@ record MemoryCheck(MachineMemory machine, int generators) {
     long heldBytes = generators * machine.generatorBytes();
     long leastBytes = heldBytes + LEAST_GROWTH_BYTES + least.get().bytes();
     long usualBytes = heldBytes + USUAL_GROWTH_BYTES + usual.bytes();
-    if (leastBytes > machine.ramBytes() + machine.swapBytes()) {
+    if (leastBytes > machine.usableBytes() + machine.swapBytes()) {
       throw new RunRefusedException(
           "the load generator and "
               + Units.count(least.get().members(), "member")
@@ -86,7 +86,7 @@ record MemoryCheck(MachineMemory machine, int generators) {
               + "; "
               + remedy(usualBytes));
     }
-    return usualBytes <= machine.ramBytes()
+    return usualBytes <= machine.usableBytes()
         ? Optional.empty()
         : Optional.of(
             "The run may "
@@ -104,7 +104,12 @@ record MemoryCheck(MachineMemory machine, int generators) {
   private String available() {
     return "this machine or container has "
         + Units.bytes(machine.ramBytes())
-        + (machine.swapBytes() > 0 ? " and " + Units.bytes(machine.swapBytes()) + " of swap" : "");
+        + (machine.othersBytes() > 0
+            ? ", of which other programs leave " + Units.bytes(machine.usableBytes())
+            : "")
+        + (machine.swapBytes() > 0
+            ? ", and " + Units.bytes(machine.swapBytes()) + " of free swap"
+            : "");
   }
 
   /** Suggests a smaller heap only if that is enough. */
@@ -112,10 +117,10 @@ record MemoryCheck(MachineMemory machine, int generators) {
     long savedBytes =
         generators
             * (Math.min(machine.initialHeapBytes(), machine.generatorBytes()) - SMALL_HEAP_BYTES);
-    return "give it "
-        + (usualBytes + GIB - 1) / GIB
-        + " GiB"
-        + (usualBytes - savedBytes <= machine.ramBytes()
+    return (usualBytes <= machine.ramBytes()
+            ? "free " + Units.bytes(usualBytes - machine.usableBytes())
+            : "give it " + (usualBytes + machine.othersBytes() + GIB - 1) / GIB + " GiB")
+        + (usualBytes - savedBytes <= machine.usableBytes()
             ? ", or set ETCD_BENCH_JAVA_OPTS=-Xmx" + SMALL_HEAP_BYTES / MIB + "m"
             : "");
   }

@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.etcdbench.cluster.local.LocalSettings;
 import org.etcdbench.cluster.ssh.HostNeeds;
+import org.etcdbench.core.observe.AvailableMemory;
 import org.etcdbench.core.observe.HostProbe;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.run.guard.ScenarioWrites;
@@ -23,7 +24,7 @@ import org.etcdbench.core.util.Units;
  *
  * @param managed whether the members are started for the run
  * @param freeDiskBytes free space for member data; empty if unknown
- * @param memoryBytes physical memory; empty if unknown
+ * @param memoryBytes available memory; empty if unknown
  * @param heapBytes the load generator's maximum heap size
  */
 record ResourceCheck(
@@ -36,7 +37,11 @@ record ResourceCheck(
   private static final long INDEX_BYTES = 100;
 
   static ResourceCheck of(Job job, Map<String, String> environment) {
-    long memory = HostProbe.memoryBytes();
+    long installed = HostProbe.memoryBytes();
+    OptionalLong memory =
+        installed == 0
+            ? OptionalLong.empty()
+            : OptionalLong.of(AvailableMemory.here().bytes().orElse(installed));
     Site site = job.site();
     boolean startedElsewhere = site.managed() && !site.onThisMachine();
     return new ResourceCheck(
@@ -44,7 +49,7 @@ record ResourceCheck(
         site.localProcesses()
             ? freeBytes(site.processEtcd().orElseThrow().workRoot(environment))
             : OptionalLong.empty(),
-        memory == 0 || startedElsewhere ? OptionalLong.empty() : OptionalLong.of(memory),
+        startedElsewhere ? OptionalLong.empty() : memory,
         Runtime.getRuntime().maxMemory());
   }
 
@@ -82,7 +87,7 @@ record ResourceCheck(
         index * test.members(),
         memoryBytes,
         "of memory" + members,
-        "is installed; reduce key-space");
+        "is available; free some memory, or reduce key-space");
     requireFits(
         "test " + test.id(),
         database,

@@ -45,6 +45,18 @@ class MemoryCheckTest {
   }
 
   @Test
+  void countsWhatOtherProgramsUse() {
+    assertThat(beside(8 * 1024)).isEmpty();
+    assertThat(beside(15 * 1024).orElseThrow()).contains("other programs leave 1", "; free 356");
+    assertThatThrownBy(() -> beside(16 * 1024 - 768)).isInstanceOf(RunRefusedException.class);
+  }
+
+  private static Optional<String> beside(long othersMib) {
+    return check(
+        new MachineMemory(16 * 1024 * MIB, othersMib * MIB, 0, 580 * MIB, 512 * MIB), 1, quick());
+  }
+
+  @Test
   void countsTheParentOfAFork() {
     assertThatThrownBy(() -> check(1024, 0, 2, quick("members=1")))
         .isInstanceOf(RunRefusedException.class);
@@ -87,7 +99,11 @@ class MemoryCheckTest {
   }
 
   private static Optional<String> check(long ramMib, long swapMib, int generators, Plan plan) {
-    MachineMemory machine = new MachineMemory(ramMib * MIB, swapMib * MIB, 580 * MIB, 512 * MIB);
+    MachineMemory machine = new MachineMemory(ramMib * MIB, 0, swapMib * MIB, 580 * MIB, 512 * MIB);
+    return check(machine, generators, plan);
+  }
+
+  private static Optional<String> check(MachineMemory machine, int generators, Plan plan) {
     return new MemoryCheck(machine, generators)
         .check(List.of(new MembersAtOnce(new Job("quick", plan, LOCAL), 1, 2, true)));
   }

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.etcdbench.cluster.cpu.CpuQuotas.Place;
+import org.etcdbench.cluster.cpu.Cgroups.Place;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.time.Time;
 import org.slf4j.Logger;

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.etcdbench.cluster.cpu.CpuQuotas.Place;
+import org.etcdbench.cluster.cpu.Cgroups.Place;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
