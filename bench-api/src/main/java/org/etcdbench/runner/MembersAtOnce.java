@@ -1,5 +1,7 @@
 package org.etcdbench.runner;
 
+import java.util.Collections;
+import java.util.List;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.CpuShare;
@@ -31,9 +33,14 @@ record MembersAtOnce(Job job, CpuDemand demand, int variants, int cpus, boolean 
   }
 
   int atMost(Scenario test) {
+    return clustersAtMost(test).stream().mapToInt(Integer::intValue).sum();
+  }
+
+  /** The sizes of the clusters that may be under load at the same time. */
+  List<Integer> clustersAtMost(Scenario test) {
     return test.saturates() && sizesMayRunTogether()
-        ? demand.total()
-        : demand.largest() * sideBySide(test);
+        ? demand.sizes()
+        : Collections.nCopies(sideBySide(test), demand.largest());
   }
 
   private int sideBySide(Scenario test) {

@@ -77,12 +77,14 @@ public final class Runner {
   private static Runner plan(RunOptions options, Experiment experiment, Consumer<String> progress)
       throws ClusterException, InterruptedException {
     experiment.check(options);
+    OpenFilesCheck files = OpenFilesCheck.beforeConnecting();
     Optional<ExistingMembers> existing =
         options.site() instanceof Site.Existing site
             ? Optional.of(ExistingMembers.ask(site, options, progress))
             : Optional.empty();
     ClusterFactory clusters = new ClusterFactory(options, existing);
     Planned planned = experiment.plan(new Planning(experiment, options, clusters, progress));
+    files.require(planned.jobs(), experiment, options.worker(), existing);
     planned.jobs().forEach(job -> ExistingRanges.requireSupported(job.plan(), experiment, options));
     if (options.dryRun()) {
       Fetches.of(planned.jobs(), options.environment()).forEach(progress);

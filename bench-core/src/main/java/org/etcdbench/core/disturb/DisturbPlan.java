@@ -72,7 +72,7 @@ public record DisturbPlan(
     return byDatabase(plan);
   }
 
-  private static List<Plan> byDatabase(Plan plan) {
+  public static List<Plan> byDatabase(Plan plan) {
     return plan.scenarios().stream()
         .collect(Collectors.groupingBy(Scenario::stored, LinkedHashMap::new, Collectors.toList()))
         .values()

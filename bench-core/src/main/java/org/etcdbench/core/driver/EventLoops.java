@@ -11,7 +11,7 @@ import org.etcdbench.core.util.GeneratorCpus;
  * Chooses the number of event loops for a load. Fewer, busier loops cost less per request, because
  * each iteration serves several connections.
  */
-final class EventLoops {
+public final class EventLoops {
   /** A third of a loop's maximum request rate, at one socket write per request. */
   private static final double PER_SEC = 10_000;
 
@@ -52,8 +52,16 @@ final class EventLoops {
     return (int) Math.max(1, Math.min(max, Math.ceil(Math.max(needed, forClients))));
   }
 
+  /** The most event loops that the scenario's own driver starts. */
+  public static int atMost(Scenario scenario, boolean besideMembers) {
+    int max = max(besideMembers);
+    // the size of a response with existing keys is measured later
+    boolean sized = scenario.kinds().stream().allMatch(kind -> kind.data().existing() == null);
+    return sized ? of(scenario, OptionalLong.empty(), max) : max;
+  }
+
   /** The maximum number of event loops for this process. */
-  static int max(boolean besideMembers) {
+  public static int max(boolean besideMembers) {
     return max(GeneratorCpus.ofMachine(), GeneratorCpus.ownCores(), besideMembers);
   }
 

@@ -120,7 +120,7 @@ final class LeanDriver implements Driver {
   @Override
   public void close() {
     resolver.shutdown();
-    // Asynchronous; pending tasks that close connections still run.
-    group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    // Pending tasks that close connections still run. The next load may need their open files.
+    group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(1, TimeUnit.SECONDS);
   }
 }

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.etcdbench.cluster.PrefixKeys;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.run.guard.ScenarioWrites;
+import org.etcdbench.core.run.load.LoadFiles;
 import org.etcdbench.core.run.prefill.PrefillPace;
 import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.Data;
@@ -175,27 +176,11 @@ public record LoadFootprint(Peak peak, Setup prefill, OptionalLong raftEntries, 
     return new Peak(
         test.load() instanceof OpenLoad open ? open.peakPerSec() : 0,
         test.clients().orElse(0),
-        connections(test),
+        LoadFiles.connections(test),
         Math.max(test.watchers(), test.apiServers().map(ApiServers::count).orElse(0)),
         events,
         leases(test),
         bytes);
-  }
-
-  /**
-   * With API servers, reads, transactions and the watches of each set are on separate connections.
-   */
-  private static int connections(Scenario test) {
-    int conns = test.load().conns();
-    int watching = test.keyWatches().isPresent() ? 0 : Math.min(test.watchers(), conns);
-    return test.apiServers()
-            .map(
-                servers ->
-                    2 * (conns + servers.count())
-                        + watching * test.mixed().orElseThrow().keySets().size())
-            .orElse(conns + watching)
-        + (test.compaction() == null ? 0 : 1)
-        + (test.stm().filter(Stm::locks).isPresent() ? conns : 0);
   }
 
   private static double perSec(Scenario test) {

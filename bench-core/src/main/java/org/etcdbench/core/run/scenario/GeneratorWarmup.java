@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.etcdbench.cluster.Cluster;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.cluster.grpc.Endpoint;
@@ -28,18 +28,18 @@ import org.etcdbench.core.run.guard.GuardMonitor;
 import org.etcdbench.core.run.guard.RunGuards;
 import org.etcdbench.core.run.load.ActiveLoad;
 import org.etcdbench.core.run.load.DriverOpener;
+import org.etcdbench.core.run.load.LoadFiles;
 import org.etcdbench.core.run.load.ScenarioDrivers;
 import org.etcdbench.core.run.loopback.LoopbackCluster;
 import org.etcdbench.core.run.prefill.InitialData;
 import org.etcdbench.core.run.prefill.Prefill;
-import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.ExistingKeys;
 import org.etcdbench.core.scenario.IterationLength;
-import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Mix;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.ScenarioBuilder;
 import org.etcdbench.core.scenario.Stm;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.time.Time;
@@ -130,12 +130,15 @@ public final class GeneratorWarmup {
     return true;
   }
 
-  /** A stand-in for these members. It has a leader and a follower, even for a single endpoint. */
-  public static LoopbackCluster standIn(List<String> members, List<Scenario> tests, boolean tls)
+  /**
+   * A stand-in for a cluster. It has a leader and a follower, even for a single endpoint. Its
+   * members have their own names, so that no failure names a real one.
+   */
+  public static LoopbackCluster standIn(int members, List<Scenario> tests, boolean tls)
       throws ClusterException {
-    String first = members.get(0);
-    List<String> names = members.size() > 1 ? members : List.of(first, first + "-peer");
-    return tests.stream().anyMatch(GeneratorWarmup::usesGrpcLibrary)
+    List<String> names =
+        IntStream.rangeClosed(1, Math.max(2, members)).mapToObj(n -> "stand-in-" + n).toList();
+    return tests.stream().anyMatch(LoadFiles::usesGrpcLibrary)
         ? LoopbackCluster.start(names)
         : LoopbackCluster.startCanned(
             names,
@@ -152,22 +155,13 @@ public final class GeneratorWarmup {
             || kind.data().valueSizeBytes() >= FRAME_BYTES);
   }
 
-  private static boolean usesGrpcLibrary(Scenario test) {
-    return test.driver() == DriverKind.JETCD
-        || test.apiServers().isPresent()
-        || test.stm().isPresent()
-        || test.keyWatches().isPresent()
-        || test.operations().stream().anyMatch(one -> one.hasLeases() || one.sharesLease());
-  }
-
   /**
    * Warms up on an in-process stand-in for a cluster, which may be closed, with its kind of TLS.
    */
   public static void onStandIn(Plan plan, Time time, Cluster real, int size)
       throws ClusterException, InterruptedException {
-    List<String> names = real.endpoints().stream().map(Endpoint::member).toList();
     boolean secured = real.endpoints().stream().anyMatch(Endpoint::secured);
-    try (LoopbackCluster own = standIn(names, plan.scenarios(), secured)) {
+    try (LoopbackCluster own = standIn(real.endpoints().size(), plan.scenarios(), secured)) {
       new GeneratorWarmup(time, own, LoadTls.of(real).provider()).run(plan, size);
     }
   }
@@ -178,28 +172,37 @@ public final class GeneratorWarmup {
     if (plan.generatorWarmup().isZero()) {
       return;
     }
-    Stream<String> named =
-        plan.scenarios().stream()
-            .map(Scenario::target)
-            .filter(Target.Named.class::isInstance)
-            .map(Target::label);
-    List<String> names = Stream.concat(Stream.of("m1", "m2"), named).distinct().toList();
-    try (LoopbackCluster own = standIn(names, plan.scenarios(), secured)) {
+    try (LoopbackCluster own = standIn(2, plan.scenarios(), secured)) {
       new GeneratorWarmup(time, own).run(plan, plan.sizes().get(0));
     }
   }
 
   public void run(Plan plan, int members) throws ClusterException, InterruptedException {
+    try {
+      warmAll(plan, members);
+    } catch (ClusterException e) {
+      if (!(cluster instanceof LoopbackCluster)) {
+        throw e;
+      }
+      throw new ClusterException(
+          e.getMessage()
+              + "; this failure is in the load generator, which was warming up on a server in its own process, and not in the cluster; check this machine's memory and limits, or set -p generator-warmup=0s",
+          e);
+    }
+  }
+
+  private void warmAll(Plan plan, int members) throws ClusterException, InterruptedException {
     warmObserver(plan.observe());
     warmWatch();
+    WarmupRoom room = WarmupRoom.here(cluster instanceof LoopbackCluster, cluster.managed());
     try (GuardMonitor monitor = RunGuards.all(cluster, plan.stopRules(), time).start()) {
       for (DriverKind driver : plan.drivers()) {
         List<Scenario> heaviest =
-            heaviest(plan, members, driver).stream().map(this::withFewHandshakes).toList();
-        if (plan.warmUntilSteady()) {
-          warmUntilSteady(plan, heaviest, monitor);
+            heaviest(plan, members, driver).stream().map(this::forStandIn).toList();
+        if (plan.warmUntilSteady() && room.fitsTogether(heaviest)) {
+          warmUntilSteady(plan, room.together(heaviest), monitor);
         } else {
-          warm(plan, heaviest, monitor);
+          warm(plan, heaviest.stream().map(room::alone).toList(), monitor);
         }
       }
     }
@@ -316,17 +319,18 @@ public final class GeneratorWarmup {
     return List.copyOf(heaviest.values());
   }
 
-  /** On the stand-in, this process computes both sides of each handshake, with uncompiled code. */
-  private Scenario withFewHandshakes(Scenario test) {
-    if (!(cluster instanceof LoopbackCluster && cluster.endpoints().get(0).secured())) {
+  private Scenario forStandIn(Scenario test) {
+    if (!(cluster instanceof LoopbackCluster)) {
       return test;
     }
-    int conns = Math.min(MAX_TLS_CONNECTIONS, test.load().conns());
-    Load load =
-        test.load() instanceof OpenLoad open
-            ? new OpenLoad(conns, open.rate(), open.arrival(), open.maxInFlight())
-            : new ClosedLoad(conns, test.clients().orElseThrow());
-    return test.with(load, test.warmup(), test.measurement());
+    Scenario unnamed =
+        test.target() instanceof Target.Named
+            ? ScenarioBuilder.copyOf(test).target(Target.LEADER).build()
+            : test;
+    // this process computes both sides of each handshake, with uncompiled code
+    return cluster.endpoints().get(0).secured()
+        ? WarmupRoom.withAtMost(MAX_TLS_CONNECTIONS, unnamed)
+        : unnamed;
   }
 
   /** Shrinks a large key set, which JIT warm-up does not need. */

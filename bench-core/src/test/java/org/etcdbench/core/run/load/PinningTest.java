@@ -67,7 +67,7 @@ class PinningTest {
 
   @Test
   void findsAFollowerInTheWarmUpForASingleEndpoint() throws ClusterException {
-    try (LoopbackCluster standIn = GeneratorWarmup.standIn(List.of("m2"), List.of(), false)) {
+    try (LoopbackCluster standIn = GeneratorWarmup.standIn(1, List.of(), false)) {
       String leader = standIn.leadership().leader();
 
       assertThat(Pinning.assign(Target.FOLLOWERS, standIn.endpoints(), leader, 1, Set.of()))
