@@ -2,10 +2,13 @@ package org.etcdbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -69,6 +72,9 @@ class ClusterIT {
         .startsWith("default: 3 members of etcd " + EtcdForTests.any().version() + ", healthy\n")
         .contains("| started |", "etcd-bench cluster status\n", "etcd-bench cluster down\n");
     usesWhatItWasTold(out);
+    try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      requiresAChoiceIfEtcdctlNamesOtherMembers(out, "http://127.0.0.1:" + other.getLocalPort());
+    }
     refusesASecondOne();
 
     assertThat(cluster("down").endsWith(ExitCode.OK).out())
@@ -110,6 +116,26 @@ class ClusterIT {
     assertThat(cluster("alarms").endsWith(ExitCode.OK).out()).isEqualTo("no active alarms\n");
     keepsTheFieldsOfItsJson(defrag);
     namesAndDisarmsACorruptAlarm(first);
+  }
+
+  private void requiresAChoiceIfEtcdctlNamesOtherMembers(String out, String other) {
+    Matcher own = Pattern.compile("run quick --endpoints (\\S+)").matcher(out);
+    assertThat(own.find()).isTrue();
+    for (String command : List.of("cluster health", "cluster defrag", "capture", "preflight")) {
+      assertThat(withEtcdctl(other, command).endsWith(ExitCode.USAGE).err())
+          .contains("--name default", "--endpoints");
+    }
+    withEtcdctl(own.group(1) + "," + other, "cluster members").endsWith(ExitCode.USAGE);
+    withEtcdctl(other, "cluster members --name default").endsWith(ExitCode.OK);
+    for (String same : List.of(own.group(1), own.group(1).replace("http://", ""))) {
+      assertThat(withEtcdctl(same, "cluster members").endsWith(ExitCode.OK).err()).isEmpty();
+    }
+  }
+
+  private CliRun withEtcdctl(String endpoints, String command) {
+    Map<String, String> variables = new HashMap<>(environment());
+    variables.put("ETCDCTL_ENDPOINTS", endpoints);
+    return CliRun.runWith(variables, command.split(" "));
   }
 
   /** The commands add fields to the tables, which the golden files of bench-report do not show. */

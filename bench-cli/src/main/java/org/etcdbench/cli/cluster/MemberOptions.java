@@ -34,7 +34,7 @@ public final class MemberOptions {
       split = Options.COMMA,
       splitSynopsisLabel = ",",
       description =
-          "Client URLs of the members. Default: the cluster started by 'cluster up', then ETCDCTL_ENDPOINTS unless the command changes the cluster. Commands that only ask for the members' state then try http://127.0.0.1:2379.")
+          "Client URLs of the members. Default: the cluster started by 'cluster up', or ETCDCTL_ENDPOINTS unless the command changes the cluster. If these name different clusters, --endpoints or --name is required. With neither, commands that only ask for the members' state try http://127.0.0.1:2379.")
   private List<String> endpoints = new ArrayList<>();
 
   /**

@@ -7,12 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.cli.console.Messages;
 import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.options.AccessOptions;
 import org.etcdbench.cli.options.ClientUrls;
 import org.etcdbench.cli.options.EtcdctlVariables;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.cluster.local.StandingCluster;
 import org.etcdbench.core.result.Invocation.Argument;
+import org.etcdbench.runner.OpenFilesCheck;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,31 +35,46 @@ public final class TargetOptions {
   private @Nullable String name;
 
   /**
-   * Resolves the target from the endpoints, then {@code cluster up}, then {@code
+   * Resolves the target from the endpoints or the name, or else from {@code cluster up} or {@code
    * ETCDCTL_ENDPOINTS}.
    *
-   * @param readOnly false if the command changes or loads the cluster; the variable is then ignored
+   * @param readOnly false if the command changes or loads the cluster; the variable then selects
+   *     none
    * @param messages receives notices, such as skipped members
+   * @throws UsageException if {@code cluster up} and the variable name different clusters
    */
   public Optional<Target> find(
       List<String> endpoints, boolean readOnly, Surroundings surroundings, Messages messages)
       throws ClusterException, InterruptedException {
-    Optional<Target> found = Target.find(endpoints, name, access, surroundings);
+    OpenFilesCheck.requireMinimum();
     List<String> ofEtcdctl = new EtcdctlVariables(surroundings.environment()).endpoints();
-    if (endpoints.isEmpty() && name == null && !ofEtcdctl.isEmpty()) {
-      if (found.isEmpty() && readOnly) {
+    boolean variableApplies = endpoints.isEmpty() && name == null && !ofEtcdctl.isEmpty();
+    if (variableApplies) {
+      requireOneCluster(ofEtcdctl, surroundings);
+    }
+    Optional<Target> found = Target.find(endpoints, name, access, surroundings);
+    if (variableApplies && found.isEmpty()) {
+      if (readOnly) {
         found = Optional.of(ofEtcdctl(ofEtcdctl, surroundings, messages));
       } else {
         messages.warning(
-            "ETCDCTL_ENDPOINTS is ignored, because "
-                + (found.isPresent()
-                    ? "'cluster up' started a cluster"
-                    : "this command changes or loads a cluster")
-                + "; to use it, add "
+            "ETCDCTL_ENDPOINTS is ignored, because this command changes or loads a cluster; to use it, add "
                 + EtcdctlVariables.AS_OPTION);
       }
     }
     return found.isPresent() ? Optional.of(whole(found.get(), messages)) : found;
+  }
+
+  private static void requireOneCluster(List<String> ofEtcdctl, Surroundings surroundings)
+      throws ClusterException {
+    Optional<StandingCluster> started = Target.standing(surroundings, TestClusters.DEFAULT_NAME);
+    if (started.isPresent() && !TestClusters.hasAll(started.get(), ofEtcdctl)) {
+      throw new UsageException(
+          "'cluster up' started a test cluster, and ETCDCTL_ENDPOINTS names other members; choose one: add --name "
+              + TestClusters.DEFAULT_NAME
+              + " for the test cluster, or "
+              + EtcdctlVariables.AS_OPTION);
+    }
   }
 
   private Target ofEtcdctl(List<String> endpoints, Surroundings surroundings, Messages messages) {

@@ -20,6 +20,19 @@ final class TestClusters {
     return StandingHosts.clustersOfUser(surroundings.environment(), surroundings.time());
   }
 
+  /** Whether each endpoint, with or without its scheme, is the client URL of a member. */
+  static boolean hasAll(StandingCluster cluster, List<String> endpoints) {
+    return endpoints.stream()
+        .map(endpoint -> endpoint.replaceFirst("/$", ""))
+        .allMatch(
+            endpoint ->
+                cluster.urls().stream()
+                    .anyMatch(
+                        url ->
+                            endpoint.equals(url.toString())
+                                || endpoint.equals(url.getAuthority())));
+  }
+
   /** Whether every URL belongs to a fully running cluster started by {@code cluster up}. */
   static boolean ownsAll(Surroundings surroundings, List<URI> urls) throws ClusterException {
     Set<URI> managed = new HashSet<>();

@@ -16,6 +16,7 @@ import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.options.EtcdOptions;
+import org.etcdbench.cli.options.EtcdctlVariables;
 import org.etcdbench.cli.options.HostOptions;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.cluster.binary.EtcdBinary;
@@ -34,6 +35,7 @@ import org.etcdbench.core.scenario.MemberMachine;
 import org.etcdbench.core.util.ShellWords;
 import org.etcdbench.report.write.OperatorFormat;
 import org.etcdbench.runner.LocalEtcd;
+import org.etcdbench.runner.OpenFilesCheck;
 import org.etcdbench.runner.OtherEtcdCheck;
 import org.etcdbench.runner.RunRefusedException;
 import org.jspecify.annotations.Nullable;
@@ -126,6 +128,7 @@ public final class UpCommand implements Callable<Integer> {
           "--members must be >= 1 and <= " + MAX_MEMBERS + ", got: " + members);
     }
     hosts.check(tls);
+    OpenFilesCheck.requireForMembers(members);
     StandingClusters clusters = TestClusters.of(surroundings);
     try {
       requireNew(clusters);
@@ -273,9 +276,10 @@ public final class UpCommand implements Callable<Integer> {
     access.forEach(
         (option, value) ->
             options.append(" --").append(option).append(' ').append(ShellWords.quoted(value)));
+    boolean ambiguous = !new EtcdctlVariables(surroundings.environment()).endpoints().isEmpty();
     return List.of(
         "To use it:",
-        "  " + launcher() + " cluster status" + nameOption(),
+        "  " + launcher() + " cluster status" + (ambiguous ? " --name " + name : nameOption()),
         "  " + launcher() + " run quick --endpoints " + String.join(",", urls) + options,
         foreground
             ? "Press Ctrl-C to stop it."

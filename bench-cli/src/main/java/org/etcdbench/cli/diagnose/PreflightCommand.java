@@ -24,6 +24,7 @@ import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.help.Usage;
+import org.etcdbench.cli.help.Usage.Exit;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.FitnessOptions;
 import org.etcdbench.cli.options.HostOptions;
@@ -34,6 +35,7 @@ import org.etcdbench.cluster.Allowance;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.cluster.ssh.SshClusters;
 import org.etcdbench.cluster.ssh.SshSettings;
+import org.etcdbench.core.observe.OpenFiles;
 import org.etcdbench.core.result.HostSetup;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.scenario.Durations;
@@ -50,6 +52,7 @@ import org.etcdbench.report.util.PlainTable;
 import org.etcdbench.report.view.detail.HostTables;
 import org.etcdbench.report.write.OperatorFormat;
 import org.etcdbench.runner.HostInspection;
+import org.etcdbench.runner.OpenFilesCheck;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -61,7 +64,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "preflight",
     description =
-        "Check that the cluster, disk, network and this machine are ready for a benchmark. Exit with 1 if a check fails. Nothing is written to the cluster, and nothing is deleted without --remove-leftovers.")
+        "Check that the cluster, disk, network and this machine are ready for a benchmark. Nothing is written to the cluster, and nothing is deleted without --remove-leftovers.")
 @Usage(
     examples = {
       "etcd-bench preflight --endpoints 10.0.0.1:2379 --dir /var/lib/etcd",
@@ -77,6 +80,12 @@ import picocli.CommandLine.Spec;
       "--cert",
       "--key",
       "-o"
+    },
+    exitCodes = {
+      @Exit(code = ExitCode.OK, meaning = "No check failed"),
+      @Exit(code = ExitCode.FAILED, meaning = "A check failed"),
+      @Exit(code = ExitCode.USAGE, meaning = "Usage error"),
+      @Exit(code = ExitCode.INCONCLUSIVE, meaning = "No check failed, but a member was skipped")
     })
 public final class PreflightCommand implements Callable<Integer> {
   private static final Duration MAX_WATCH = Duration.ofHours(1);
@@ -111,7 +120,7 @@ public final class PreflightCommand implements Callable<Integer> {
       split = Options.COMMA,
       splitSynopsisLabel = ",",
       description =
-          "Client URLs of the members. Default: the cluster started by 'cluster up', then ETCDCTL_ENDPOINTS; if there is neither, only the load generator is checked.")
+          "Client URLs of the members. Default: the cluster started by 'cluster up', or ETCDCTL_ENDPOINTS; if there is neither, only the load generator is checked. If these name different clusters, --endpoints or --name is required.")
   private List<String> endpoints = new ArrayList<>();
 
   @Option(
@@ -126,7 +135,7 @@ public final class PreflightCommand implements Callable<Integer> {
       paramLabel = "N",
       defaultValue = "100",
       description =
-          "Number of connections that the benchmark will open (1..100000), to check against the open-file limits. Default: ${DEFAULT-VALUE}.")
+          "Number of connections that the benchmark will have open at once (1..100000), to check against the open-file limits. Default: ${DEFAULT-VALUE}.")
   private int conns;
 
   @Option(
@@ -156,6 +165,7 @@ public final class PreflightCommand implements Callable<Integer> {
     }
     hosts.checkWithoutLocalMembers();
     if (hosts.given()) {
+      OpenFilesCheck.requireMinimum();
       return checkHosts();
     }
     PreflightReport report;
@@ -169,7 +179,10 @@ public final class PreflightCommand implements Callable<Integer> {
     } else {
       CommandOutput.print(spec, out -> report.write(output.format(), out));
     }
-    return report.fit() ? ExitCode.OK : ExitCode.FAILED;
+    if (!report.fit()) {
+      return ExitCode.FAILED;
+    }
+    return report.skippedMember() ? ExitCode.INCONCLUSIVE : ExitCode.OK;
   }
 
   private int checkHosts() throws ClusterException, InterruptedException {
@@ -225,13 +238,15 @@ public final class PreflightCommand implements Callable<Integer> {
     PreflightSettings settings =
         new PreflightSettings(
             metricsUrls.settings()::targets, fitness.quotaBytes(), fitness.allowed());
+    // as in a run, this precedes the first connection
+    Optional<OpenFiles> files = OpenFiles.here();
     Optional<Target> target = target();
     List<Check> checks = new ArrayList<>();
     // check the machine first, while this process is otherwise idle
     steps.report("checking this machine");
     MachineChecks machine = new MachineChecks(surroundings.time());
     checks.add(machine.cpu());
-    checks.add(machine.openFiles(conns));
+    checks.add(MachineChecks.openFiles(files, conns, target.map(found -> found.urls().size())));
     fsync(machine, target, steps).ifPresent(checks::add);
     if (target.isPresent()) {
       Target cluster = target.get();

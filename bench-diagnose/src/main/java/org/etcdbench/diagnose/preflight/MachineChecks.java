@@ -1,13 +1,12 @@
 package org.etcdbench.diagnose.preflight;
 
-import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import org.etcdbench.core.observe.MachineProbe;
+import org.etcdbench.core.observe.OpenFiles;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Topic;
@@ -27,8 +26,11 @@ public final class MachineChecks {
   /** The maximum acceptable CPU steal time, in percent. */
   public static final double STOLEN_LIMIT_PCT = 2;
 
-  /** Files that the generator needs besides its connections. */
-  public static final int SPARE_FILES = 256;
+  /** The built-in comparison of sizes runs 3 and 7 members at the same time. */
+  private static final int USUAL_STARTED_MEMBERS = 10;
+
+  /** An existing cluster's size is not known yet. etcd's FAQ recommends at most 7 members. */
+  private static final int MOST_MEMBERS = 9;
 
   static final String OWN_SOURCE = "etcd-bench";
   private static final String FSYNC_LIMIT = "p99 < 10 ms";
@@ -137,26 +139,30 @@ public final class MachineChecks {
         OWN_SOURCE);
   }
 
-  /** Checks that the open file limit allows {@code conns} more connections. */
-  public Check openFiles(int conns) {
-    return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
-        ? openFiles(conns, unix.getMaxFileDescriptorCount(), unix.getOpenFileDescriptorCount())
-        : openFiles(conns, Verdict.UNKNOWN, "not reported by this operating system");
+  /**
+   * Checks that a test with so many connections fits the limit on open files, with any driver.
+   *
+   * @param endpoints the number of an existing cluster's endpoints; empty if the run starts members
+   */
+  public static Check openFiles(Optional<OpenFiles> files, int conns, Optional<Integer> endpoints) {
+    String limit = "room for " + Units.count(conns, "connection");
+    if (files.isEmpty()) {
+      return openFiles(Verdict.UNKNOWN, "not reported by this operating system", limit);
+    }
+    OpenFiles.Need need =
+        OpenFiles.Need.ofAnyTest(conns)
+            .plus(
+                endpoints
+                    .map(given -> OpenFiles.Need.ofExistingMembers(MOST_MEMBERS, given))
+                    .orElse(OpenFiles.Need.ofStartedMembers(USUAL_STARTED_MEMBERS)));
+    OpenFiles here = files.get();
+    String found = "up to " + here.needed(need) + " open files, limit " + here.limit();
+    return here.fits(need)
+        ? openFiles(Verdict.PASS, found, limit)
+        : openFiles(Verdict.FAIL, found + "; " + here.remedy(need), limit);
   }
 
-  static Check openFiles(int conns, long max, long open) {
-    long needed = open + conns + SPARE_FILES;
-    return openFiles(
-        conns, needed <= max ? Verdict.PASS : Verdict.FAIL, open + " open files, limit " + max);
-  }
-
-  private static Check openFiles(int conns, Verdict verdict, String found) {
-    return new Check(
-        Topic.OPEN_FILES,
-        GENERATOR,
-        verdict,
-        found,
-        "room for " + conns + " connections and " + SPARE_FILES + " other files",
-        "ulimit -n");
+  private static Check openFiles(Verdict verdict, String found, String limit) {
+    return new Check(Topic.OPEN_FILES, GENERATOR, verdict, found, limit, "ulimit -n");
   }
 }

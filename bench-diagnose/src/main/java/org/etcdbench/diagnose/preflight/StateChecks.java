@@ -32,6 +32,9 @@ record StateChecks(ClusterStatusSample sample) {
   /** The source cited for limits that a run also enforces. */
   static final String REFUSAL = "required by etcd-bench run";
 
+  private static final String SKIPPED =
+      "skipped, because it gave no status at an advertised client URL; add a URL that reaches it to --endpoints";
+
   List<Check> all() {
     List<Check> checks = new ArrayList<>(health());
     checks.add(members());
@@ -99,6 +102,11 @@ record StateChecks(ClusterStatusSample sample) {
               health.healthy() && answered ? Verdict.PASS : Verdict.FAIL,
               found));
     }
+    Set<String> given =
+        sample.endpoints().stream().map(Endpoint::member).collect(Collectors.toSet());
+    sample.withoutStatus().stream()
+        .filter(member -> !given.contains(member))
+        .forEach(member -> checks.add(health(member, Verdict.UNKNOWN, SKIPPED)));
     return checks;
   }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.etcdbench.core.result.member.Check;
+import org.etcdbench.core.result.member.Check.Topic;
 import org.etcdbench.core.result.member.Check.Verdict;
 import org.etcdbench.report.write.Field;
 import org.etcdbench.report.write.Listing;
@@ -32,6 +33,16 @@ public record PreflightReport(List<Check> checks) {
   /** Whether no check failed. Warnings do not count as failures. */
   public boolean fit() {
     return checks.stream().noneMatch(check -> check.verdict() == Verdict.FAIL);
+  }
+
+  /**
+   * Whether a member gave no status, or may be unknown. One that responded at its advertised URL
+   * was not skipped, although some checks need it among the endpoints.
+   */
+  public boolean skippedMember() {
+    return checks.stream()
+        .filter(check -> check.topic() == Topic.HEALTH || check.topic() == Topic.MEMBERS)
+        .anyMatch(check -> check.verdict() == Verdict.UNKNOWN);
   }
 
   public void write(OperatorFormat format, Appendable out) throws IOException {

@@ -2,10 +2,12 @@ package org.etcdbench.diagnose.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.etcdbench.core.observe.OpenFiles;
+import org.etcdbench.core.observe.OpenFiles.Need;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Topic;
@@ -88,18 +90,22 @@ class MachineChecksTest {
   }
 
   @Test
-  void needsRoomForAllConnections() {
-    assertThat(MachineChecks.openFiles(1000, 1_306, 50).verdict()).isEqualTo(Verdict.PASS);
-    Check check = MachineChecks.openFiles(1000, 1_305, 50);
-    assertThat(check.verdict()).isEqualTo(Verdict.FAIL);
-    assertThat(check.found()).isEqualTo("50 open files, limit 1305");
-    assertThat(check.limit()).isEqualTo("room for 1000 connections and 256 other files");
+  void passesOpenFilesExactlyIfTheCostliestTestFits() {
+    Need need = Need.ofAnyTest(1000).plus(Need.ofExistingMembers(9, 3));
+    long needed = new OpenFiles(50, 1).needed(need);
+
+    assertThat(openFiles(needed).verdict()).isEqualTo(Verdict.PASS);
+    assertThat(openFiles(needed - 1).verdict()).isEqualTo(Verdict.FAIL);
+    assertThat(openFiles(needed - 1).found()).contains("limit " + (needed - 1), "at most 999 ");
+  }
+
+  private static Check openFiles(long limit) {
+    return MachineChecks.openFiles(Optional.of(new OpenFiles(50, limit)), 1000, Optional.of(3));
   }
 
   @Test
-  void knowsThisProcessesFiles() throws IOException {
-    Check check = new MachineChecks(Time.SYSTEM).openFiles(1);
-
-    assertThat(check.verdict()).isIn(Verdict.PASS, Verdict.UNKNOWN);
+  void doesNotPassAnUnknownLimit() {
+    assertThat(MachineChecks.openFiles(Optional.empty(), 1, Optional.empty()).verdict())
+        .isEqualTo(Verdict.UNKNOWN);
   }
 }

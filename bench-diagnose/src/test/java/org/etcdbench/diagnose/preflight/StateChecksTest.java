@@ -22,6 +22,7 @@ import org.etcdbench.core.result.member.Check.Verdict;
 import org.etcdbench.core.result.member.MemberEntry;
 import org.etcdbench.core.result.member.MemberHealth;
 import org.etcdbench.core.time.ManualTime;
+import org.etcdbench.diagnose.report.PreflightReport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -103,6 +104,17 @@ class StateChecksTest {
         .filteredOn(check -> check.topic() != Topic.QUOTA)
         .allMatch(check -> check.verdict() == Verdict.PASS);
     assertThat(checks.get(0).found()).isEqualTo("responded in 1.50 ms");
+  }
+
+  @Test
+  void reportsAMemberWithoutAStatusAsSkipped() throws Exception {
+    StateChecks checks = checks(List.of(member(M1, "3.5.16")), entries("m1", "m2"));
+
+    assertThat(checks.health())
+        .extracting(Check::verdict)
+        .containsExactly(Verdict.PASS, Verdict.UNKNOWN);
+    assertThat(new PreflightReport(checks.all()).skippedMember()).isTrue();
+    assertThat(new PreflightReport(healthy().all()).skippedMember()).isFalse();
   }
 
   @Test
