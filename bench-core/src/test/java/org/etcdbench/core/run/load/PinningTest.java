@@ -70,6 +70,7 @@ class PinningTest {
     try (LoopbackCluster standIn = GeneratorWarmup.standIn(1, List.of(), false)) {
       String leader = standIn.leadership().leader();
 
+      assertThat(leader).as("a failure must not name a real member").startsWith("stand-in");
       assertThat(Pinning.assign(Target.FOLLOWERS, standIn.endpoints(), leader, 1, Set.of()))
           .hasSize(1);
     }
