@@ -17,6 +17,7 @@ import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.cli.help.CommandList;
 import org.etcdbench.cli.options.HostOptions;
 import org.etcdbench.cluster.ClusterException;
+import org.etcdbench.core.access.SecretArguments;
 import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.util.NoCacheException;
 import org.etcdbench.core.util.Units;
@@ -166,7 +167,8 @@ final class Cli {
   private Optional<String> nearMiss(CommandSpec command, List<String> words) {
     return new NearMisses(surroundings.screen().program())
         .hint(
-            Optional.of(command).filter(one -> one.parent() != null).map(CommandSpec::name), words)
+            Optional.of(command).filter(one -> one.parent() != null).map(CommandSpec::name),
+            SecretArguments.hidden(words))
         .filter(
             hint ->
                 words.stream()

@@ -18,6 +18,7 @@ import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.options.ClientUrls;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.cli.options.ShippedProfiles;
+import org.etcdbench.core.access.SecretArguments;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.text.TextFile;
 import org.etcdbench.core.util.ShellWords;
@@ -152,7 +153,7 @@ final class WorkersCommand implements Runnable {
                         builtIn ? null : text(file),
                         secret,
                         claim)
-                    .manifest(this::arguments));
+                    .manifest(named -> SecretArguments.hidden(arguments(named))));
   }
 
   private String image() {
@@ -222,7 +223,7 @@ final class WorkersCommand implements Runnable {
         Stream.concat(
             Stream.of(
                 surroundings.home().resolve("etcd-bench").toAbsolutePath().normalize().toString()),
-            arguments(named).stream());
+            SecretArguments.hidden(arguments(named)).stream());
     return String.format(
         Locale.ROOT,
         """

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.core.result.store.ResultStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +47,11 @@ class SecretsTest {
         "-p access.user=root:hunter2",
         "-p access.password=hunter2",
         "-p access.password=a,hunter2",
+        "-paccess.password=hunter2",
         "-p password=hunter2",
+        "-p etcd.env.APP_TOKEN=hunter2",
+        "-p etcd.env.HEADERS=api-key=hunter2",
+        "-p etcd.flags.discovery-password=hunter2",
         "-p token=hunter2 -p clients=-1",
         "--metrics-urls http://root:hunter2@127.0.0.1:2381",
         "--metrics-urls m1=http://root:hunter2@127.0.0.1:2381",
@@ -160,6 +165,61 @@ class SecretsTest {
           .isNotEmpty()
           .allSatisfy(kept -> assertThat(text(kept)).doesNotContain(SECRET));
     }
+  }
+
+  /** The output of an import, and of a comparison of its variants, with a word in every name. */
+  private String outputWith(String word, String format) throws IOException {
+    Path folder = Files.createDirectory(directory.resolve(word + "=1"));
+    Path table =
+        Files.writeString(
+            folder.resolve("t.csv"),
+            "members,operation,variant,W,qps\n3,put,W=run,1,1905\n3,put,W=b,1,2905\n"
+                .replace("W", word));
+    String out = folder.resolve("results").toString();
+    CliRun imported =
+        CliRun.runBare("import", table.toString(), "--out", out, "--as", word + "=run", format);
+    String result = Repo.list(Path.of(out)).get(0).toString();
+    CliRun compared =
+        CliRun.runBare("compare", result, "--by", "variant", "--base", word + "=run", format);
+    imported.endsWith(ExitCode.OK);
+    compared.endsWith(ExitCode.OK);
+    return (imported.out() + imported.err() + compared.out() + compared.err())
+        .replace(word, "W")
+        .replaceAll("-y\\p{XDigit}+-", "-HASH-")
+        .replaceAll("\\d{4}-?\\d\\d-?\\d\\d[T ][\\d:.]+", "TIME");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--json", "--full"})
+  void areNotSeenInOrdinaryNames(String format) throws IOException {
+    assertThat(outputWith("pass", format)).isEqualTo(outputWith("pasz", format));
+    assertThat(outputWith("token", format)).isEqualTo(outputWith("tokex", format));
+  }
+
+  @Test
+  void doNotPreventResuming() throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("mine.yaml"),
+            """
+            description: "pass: 2, with password: hunter2"
+            members: 1
+            driver: loopback
+            scenarios: [{operation: put}]
+            load: 1/1
+            runs: 1
+            generator-warmup: 0s
+            warmup: {iterations: 0}
+            measurement: {iterations: 1, time: 20ms}
+            """);
+    Path results = directory.resolve("pass=1");
+    Path latest = results.resolve("latest");
+
+    CliRun.runBare("run", file.toString(), "--out", results.toString()).measures(results);
+    CliRun.runBare("run", "--resume", latest.toString(), "--runs", "2").measures(results);
+
+    assertThat(ResultStore.load(latest).scenarios().get(0).runs()).hasSize(2);
+    assertThat(ResultStore.load(latest).profile().text()).doesNotContain(SECRET);
   }
 
   private static String text(Path file) {

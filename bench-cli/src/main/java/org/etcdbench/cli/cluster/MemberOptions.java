@@ -71,7 +71,8 @@ public final class MemberOptions {
         "this command has no default endpoint; name the cluster:\n  "
             + typed
                 .with(
-                    "--endpoints", ofEtcdctl.isEmpty() ? "URLS" : Secrets.UNKNOWN.hidden(ofEtcdctl))
+                    "--endpoints",
+                    ofEtcdctl.isEmpty() ? "URLS" : Secrets.hiddenInMessage(ofEtcdctl))
                 .text(surroundings.screen().program()));
   }
 }

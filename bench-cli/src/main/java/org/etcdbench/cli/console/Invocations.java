@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.cluster.ssh.HostList;
-import org.etcdbench.core.access.Secrets;
+import org.etcdbench.core.access.SecretArguments;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.result.Invocation.Argument;
@@ -42,7 +42,8 @@ public final class Invocations {
     List<Argument> arguments = new ArrayList<>();
     parsed.matchedPositionalsSet().stream()
         .flatMap(operand -> operand.originalStringValues().stream())
-        .forEach(value -> arguments.add(new Argument(null, Secrets.UNKNOWN.hidden(value))));
+        .forEach(
+            value -> arguments.add(new Argument(null, SecretArguments.hiddenValue("", value))));
     parsed.matchedOptionsSet().stream()
         .filter(option -> !OMITTED.contains(option.longestName()))
         .flatMap(Invocations::arguments)
@@ -63,7 +64,10 @@ public final class Invocations {
     return option.originalStringValues().stream()
         // etcdctl accepts --user name:password
         .map(
-            value -> name.equals("--user") ? value.split(":", 2)[0] : Secrets.UNKNOWN.hidden(value))
+            value ->
+                name.equals("--user")
+                    ? value.split(":", 2)[0]
+                    : SecretArguments.hiddenValue(name, value))
         .map(value -> new Argument(name, value));
   }
 

@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
 import java.util.function.UnaryOperator;
-import org.etcdbench.core.access.Secrets;
+import org.etcdbench.core.access.SecretArguments;
 
 /**
- * A command's stdout and stderr. Masks secrets, replaces terminal control characters and reports
- * write failures.
+ * A command's stdout and stderr. Replaces terminal control characters, reports write failures, and
+ * hides credentials in messages. Stdout carries documents, whose fields are redacted one by one.
  */
 public final class StandardStreams {
   private final QueuedStreams queues;
-  private final Secrets secrets;
+  private final SecretArguments secrets;
   private final LiveArea area;
   private final PrintWriter out;
   private final PrintWriter help;
@@ -33,7 +33,7 @@ public final class StandardStreams {
   /**
    * Wraps two streams that are not pipes, and cannot block.
    *
-   * @param arguments the command's arguments, whose secrets are masked in the output
+   * @param arguments the command's arguments, whose secrets are hidden in messages
    */
   public StandardStreams(OutputStream out, OutputStream err, String... arguments) {
     this(
@@ -43,20 +43,19 @@ public final class StandardStreams {
   }
 
   StandardStreams(QueuedStreams queues, String... arguments) {
-    this.secrets = Secrets.in(List.of(arguments));
+    this.secrets = new SecretArguments(List.of(arguments));
     this.queues = queues;
     this.area = new LiveArea(queues.err());
     OutputStream stdout = area.erasedBefore(queues.out());
     OutputStream stderr = area.erasedBefore(queues.err());
-    // mask only known secrets, because stdout also carries files that must stay intact
-    this.out = writer(new PrintableOutput(stdout, secrets::hiddenIfKnown));
+    this.out = writer(new PrintableOutput(stdout, UnaryOperator.identity()));
     this.help = writer(stdout);
     OutputStream printable =
-        new PrintableOutput(stderr, text -> errLayout.apply(secrets.hidden(text)));
+        new PrintableOutput(stderr, text -> errLayout.apply(secrets.hiddenIn(text)));
     this.errStream = new PrintStream(printable, true, StandardCharsets.UTF_8);
     this.err = writer(printable);
-    this.styledOut = writer(PrintableOutput.styled(stdout, secrets::hiddenIfKnown));
-    this.styledErr = writer(PrintableOutput.styled(stderr, secrets::hidden));
+    this.styledOut = writer(PrintableOutput.styled(stdout, UnaryOperator.identity()));
+    this.styledErr = writer(PrintableOutput.styled(stderr, secrets::hiddenIn));
   }
 
   private static PrintWriter writer(OutputStream stream) {
@@ -95,7 +94,7 @@ public final class StandardStreams {
 
   /** Creates a display on stderr, which stays below all other output. */
   LiveDisplay display(Window window, Ticker ticker, LiveDisplay.Traits traits) {
-    return new LiveDisplay(area, window, ticker, traits, secrets::hidden);
+    return new LiveDisplay(area, window, ticker, traits, secrets::hiddenIn);
   }
 
   /** From now on, breaks the long lines of stderr between words, for a terminal of this width. */

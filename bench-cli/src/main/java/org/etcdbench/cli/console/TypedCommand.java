@@ -4,13 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.access.SecretArguments;
 import org.etcdbench.core.util.ShellWords;
 import picocli.CommandLine.Model.CommandSpec;
 
-/**
- * Repeats the command that the user typed with one more option. Print it only through {@link
- * StandardStreams}, which hides its passwords.
- */
+/** Repeats the command that the user typed with one more option, and without its secrets. */
 public final class TypedCommand {
   private static final String END_OF_OPTIONS = "--";
 
@@ -35,7 +33,8 @@ public final class TypedCommand {
   }
 
   private static List<String> words(CommandSpec command) {
-    return new ArrayList<>(command.root().commandLine().getParseResult().originalArgs());
+    return new ArrayList<>(
+        SecretArguments.hidden(command.root().commandLine().getParseResult().originalArgs()));
   }
 
   private static String text(String program, List<String> words) {

@@ -64,7 +64,7 @@ import picocli.CommandLine.Spec;
     },
     commonOptions = {"--from", "-p", "--as", "--name", "--out", "-o"})
 public final class ImportCommand implements Callable<Integer> {
-  /** Bounds the input, which is stored in the result. Real inputs are far smaller. */
+  /** Bounds the input, which is held in memory. Real inputs are far smaller. */
   private static final int MAX_BYTES = 16 << 20;
 
   private final Surroundings surroundings;

@@ -307,6 +307,6 @@ final class InterleavedRun {
                 + ": like "
                 + base.suffix()
                 + ", with "
-                + Secrets.UNKNOWN.hidden(String.join(" ", changes)));
+                + String.join(" ", changes.stream().map(Secrets::hiddenInOverride).toList()));
   }
 }

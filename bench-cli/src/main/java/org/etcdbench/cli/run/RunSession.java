@@ -171,7 +171,7 @@ public record RunSession(
       return false;
     }
     // the question may be all that reaches the terminal
-    String question = "WARNING: " + Secrets.UNKNOWN.hidden(reason.get()) + ".\nStart?";
+    String question = "WARNING: " + Secrets.hiddenInMessage(reason.get()) + ".\nStart?";
     Confirmation.Answer answer = surroundings.confirmation().ask(question, true);
     if (answer == Confirmation.Answer.NO_TERMINAL) {
       throw new UsageException(

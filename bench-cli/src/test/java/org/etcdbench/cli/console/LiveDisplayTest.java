@@ -196,9 +196,9 @@ class LiveDisplayTest {
   void masksAPasswordBeforeShorteningItsLine() {
     TestTerminal terminal = new TestTerminal(20, 24, Map.of(), "--user", "root:topsecretword");
 
-    display(terminal).show(() -> List.of("the value topsecretword"));
+    display(terminal).show(() -> List.of("as root:topsecretword"));
 
-    assertThat(terminal.received()).contains("the value").doesNotContain("topsec");
+    assertThat(terminal.received()).contains("as root:").doesNotContain("topsec");
   }
 
   @ParameterizedTest

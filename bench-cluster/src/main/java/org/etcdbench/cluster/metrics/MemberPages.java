@@ -16,6 +16,7 @@ import org.etcdbench.cluster.MemberFacts;
 import org.etcdbench.cluster.MemberLink;
 import org.etcdbench.cluster.grpc.Endpoint;
 import org.etcdbench.core.access.Access;
+import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.time.Time;
 import org.slf4j.Logger;
@@ -133,7 +134,12 @@ public record MemberPages(
       }
       URI same = urls.putIfAbsent(owner, target.url());
       if (same != null) {
-        throw refusal(target, "serves the metrics of member " + owner + ", as does " + same);
+        throw refusal(
+            target,
+            "serves the metrics of member "
+                + owner
+                + ", as does "
+                + Secrets.hiddenInMessage(same.toString()));
       }
     }
     Deque<URI> displaced = new ArrayDeque<>();
@@ -167,7 +173,7 @@ public record MemberPages(
   private static ForeignPageException refusal(MetricsTarget target, String problem) {
     return new ForeignPageException(
         "metrics-urls: "
-            + target.url()
+            + target.shownUrl()
             + " "
             + problem
             + "; specify the --listen-metrics-urls of the members in --endpoints");

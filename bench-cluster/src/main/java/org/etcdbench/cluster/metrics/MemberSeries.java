@@ -155,7 +155,7 @@ final class MemberSeries {
     gauges.forEach((key, sum) -> metrics.put(key, sum.reading()));
     return new MemberMetrics(
         target.member(),
-        target.url().toString(),
+        target.shownUrl(),
         from,
         from == null ? null : at(lastNs),
         scrapes,

@@ -2,6 +2,7 @@ package org.etcdbench.cluster.metrics;
 
 import java.net.URI;
 import java.util.Objects;
+import org.etcdbench.core.access.Secrets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,5 +26,10 @@ public record MetricsTarget(String member, URI url, @Nullable String memberId) {
           "metrics URL must not contain a user name or password, got one for host "
               + url.getHost());
     }
+  }
+
+  /** The URL for results and messages, without the secrets in its query. */
+  public String shownUrl() {
+    return Secrets.hiddenInMessage(url.toString());
   }
 }

@@ -95,7 +95,7 @@ enum MemberSettings {
   private static String value(String key, String text) {
     String assignment = key + "=" + text;
     checkArgument(
-        Secrets.UNKNOWN.hidden(assignment).equals(assignment),
+        Secrets.hiddenInQuote(assignment).equals(assignment),
         "%s looks like a secret, and results store the profile; remove it (local members inherit exported variables, except ETCD_*)",
         key);
     return ONE_LINE.parse(key, text);

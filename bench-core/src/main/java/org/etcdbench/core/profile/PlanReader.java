@@ -119,9 +119,19 @@ final class PlanReader {
       List<Slo> slo,
       List<String> events,
       @Nullable RunGoal goal) {
-    List<String> given = overrides.stream().map(o -> Secrets.UNKNOWN.hidden(o.source())).toList();
+    List<String> given = overrides.stream().map(o -> Secrets.hiddenInOverride(o.source())).toList();
     return new ProfileSource(
-        name, Secrets.UNKNOWN.hidden(text), given, slo, events, goal, null, null, null, null, null);
+        name,
+        ProfileSecrets.hiddenIn(text),
+        given,
+        slo,
+        events,
+        goal,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   private Optional<SizeRuns> sizeRuns(int runs) {

@@ -67,7 +67,8 @@ record MetricsCheck(MemberPages pages, @Nullable String refusal) {
       try {
         lifetimes.put(member.member(), reader.read(pages.of(member)));
       } catch (IOException e) {
-        unread.add(member.member() + " at " + pages.of(member).url() + " (" + e.getMessage() + ")");
+        unread.add(
+            member.member() + " at " + pages.of(member).shownUrl() + " (" + e.getMessage() + ")");
       }
     }
     return new Read(lifetimes, check(List.copyOf(lifetimes.keySet()), unread));

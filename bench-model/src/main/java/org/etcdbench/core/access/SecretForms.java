@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * The forms in which text contains secrets. Each repetition is possessive or bounded, because the
- * text may be a whole file.
+ * text may be long.
  */
 final class SecretForms {
   private static final String PASSWORD = "(?:password|passwd|passphrase)";
@@ -21,7 +21,7 @@ final class SecretForms {
   static final String NAME =
       "(?:"
           + PASSWORD
-          + "|(?<![a-z])pass|pwd|secret|credentials?"
+          + "|(?<![a-z])p(?:ass|w)|pwd|secret|credentials?"
           + "|(?<!auth-|etcd_auth_|cluster[-_])token"
           + "|(?:api|access|secret|private|certificate)[-_]?key)";
 
@@ -32,6 +32,7 @@ final class SecretForms {
           "passwd",
           "passphrase",
           "pass",
+          "pw",
           "pwd",
           "secret",
           "credential",
@@ -41,7 +42,8 @@ final class SecretForms {
 
   private static final CharMatcher NOT_BLANK = CharMatcher.noneOf(" \t");
 
-  static final String IN_QUERY = "[?&][\\w.-]{0,60}(?:key|sig|signature|auth|session|code)=";
+  private static final String IN_QUERY =
+      "[?&][\\w.-]{0,60}(?:key|sig|signature|auth|session|code)=";
 
   /** A quote before a delimiter closes a string around the secret, and is not part of it. */
   private static final String WORD = "(?:[^\\s\"'`]|[\"'`](?![\\s,:)\\]}]|$))";
@@ -70,8 +72,9 @@ final class SecretForms {
   /** {@code --secret NAME} of {@code workers} names a Kubernetes Secret. */
   private static final String OPTION = "(?<![\\w-])(?!--no-|--secret\\s)--?(?=[a-z])[\\w.-]{0,60}?";
 
+  /** Neither a part of a path, nor a key such as {@code user:17:name}. */
   private static final String BEFORE_USER =
-      "(?=[u-])(?:(?<![a-z])user(?:name)?[\"']?(?:[ \\t]*+[=:][ \\t]*+|"
+      "(?=[u-])(?:(?<![a-z/])user(?:name)?(?!:\\w)[\"']?(?:[ \\t]*+[=:][ \\t]*+|"
           + GAP
           + "(?:add )?)|(?<!\\S)-u[ \\t]++)";
 
@@ -94,8 +97,11 @@ final class SecretForms {
   private static final Predicate<String> HAS_OPTION =
       has(ENDINGS.toArray(String[]::new)).and(Pattern.compile("(?<![\\w-])--?[a-z]").asPredicate());
 
-  /** The forms that can only be a login. */
-  private static final List<Form> LOGINS =
+  /** An upper-case name with a prefix, such as {@code K3S_TOKEN}. */
+  private static final String VARIABLE = "(?<![\\w/])(?=(?-i:[A-Z][A-Z\\d_]{1,60}+)=)\\w{1,60}?";
+
+  /** The forms that no name, path or key of a user has. */
+  private static final List<Form> CREDENTIALS =
       List.of(
           // the password of a URL may have any character, and a user without one may be a token
           new Form(has("@"), "://", "(?:(?!://)[^\\s\"]){0,2000}(?=@)"),
@@ -107,33 +113,13 @@ final class SecretForms {
           new Form(HAS_USER, BEFORE_USER + "\"" + USER, "[^\"\\n]++"),
           new Form(HAS_USER, BEFORE_USER + "'" + USER, "[^'\\n]++"),
           new Form(HAS_USER, BEFORE_USER + USER, VALUE),
-          new Form(hasNameBefore("="), "[?&][\\w.-]{0,60}" + PASSWORD + "=", "[^\\s&\"']++"),
-          new Form(hasNameBefore("="), assigned(PASSWORD), NOT_HARMLESS + unlessInQuery(VALUE)),
-          new Form(has("pass").and(HAS_OPTION), OPTION + PASSWORD + GAP, NOT_PROSE + VALUE));
-
-  private static final List<Form> OTHERS =
-      List.of(
           new Form(has("?", "&"), IN_QUERY + "|[?&][\\w.-]{0,60}" + NAME + "=", "[^\\s&\"']++"),
-          new Form(hasNameBefore("="), assigned(NAME), NOT_HARMLESS + unlessInQuery(VALUE)),
+          new Form(
+              hasNameBefore("="),
+              "(?:" + OPTION + "|" + VARIABLE + ")" + NAME + "=",
+              NOT_HARMLESS + unlessInQuery(VALUE)),
           new Form(HAS_OPTION, OPTION + NAME + GAP, NOT_PROSE + NOT_HARMLESS + VALUE),
-          // JSON, and the text format of protobuf
-          new Form(hasNameBefore(":\"'\\"), NAME + "(?:\\\\?[\"']: ?|:)(?=\\\\?[\"'])", QUOTED),
-          // a key of YAML, but not the verdict of etcdctl check perf
-          new Form(
-              hasNameBefore(":\"'"),
-              "(?:^[ \\t#-]*+|[{,] ?|: |['\"])(?!(?-i:PASS|Pass):)[\\w.-]{0,60}?"
-                  + NAME
-                  + "['\"]?[ \\t]*+:[ \\t]++",
-              NOT_HARMLESS + "(?!\\*\\*\\*)\\S.*+"),
-          // in a sentence, the name is more often followed by the reason for an error
-          new Form(
-              hasNameBefore(":\"'"),
-              "(?:(?<!or |/)"
-                  + PASSWORD
-                  + "|invalid (?:auth|jwt) token|"
-                  + NAME
-                  + "(?=: [\\w.=+-]{16})): ",
-              VALUE),
+          new Form(has("sshpass"), "\\bsshpass -p ?", VALUE),
           new Form(has("authorization"), "authorization[\"']?[:=] ?[\"']?(?:bearer|basic) ", VALUE),
           // etcd logs the values of variables that it does not know, and so cannot judge
           new Form(has("etcd_"), "environment[- ]variable[ =]ETCD_\\w{1,100}+=", VALUE),
@@ -145,7 +131,29 @@ final class SecretForms {
               "-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----\\s*+",
               "(?:[\\s\\\\]*+[a-z0-9+/=]++)++"));
 
-  private static final List<Form> ALL = Stream.concat(LOGINS.stream(), OTHERS.stream()).toList();
+  /** A value behind the word password. In a sentence, the reason for an error may follow it. */
+  private static final List<Form> PASSWORDS =
+      List.of(
+          new Form(hasNameBefore("="), assigned(PASSWORD), NOT_HARMLESS + unlessInQuery(VALUE)),
+          new Form(hasNameBefore(":"), "(?<!or |/)" + PASSWORD + ": ", VALUE));
+
+  /** A value behind any {@link #NAME}, which in a user's own words is more often a label. */
+  private static final List<Form> GUESSES =
+      List.of(
+          new Form(hasNameBefore("="), assigned(NAME), NOT_HARMLESS + unlessInQuery(VALUE)),
+          // JSON, and the text format of protobuf
+          new Form(hasNameBefore(":\"'\\"), NAME + "(?:\\\\?[\"']: ?|:)(?=\\\\?[\"'])", QUOTED),
+          // a key of YAML, but not the verdict of etcdctl check perf
+          new Form(
+              hasNameBefore(":\"'"),
+              "(?:^[ \\t#-]*+|[{,] ?|: |['\"])(?!(?-i:PASS|Pass):)[\\w.-]{0,60}?"
+                  + NAME
+                  + "['\"]?[ \\t]*+:[ \\t]++",
+              NOT_HARMLESS + "(?!\\*\\*\\*)\\S.*+"),
+          new Form(
+              hasNameBefore(":"),
+              "(?:invalid (?:auth|jwt) token|" + NAME + "(?=: [\\w.=+-]{16})): ",
+              VALUE));
 
   private SecretForms() {}
 
@@ -178,12 +186,16 @@ final class SecretForms {
     return "(?!\\*\\*\\*&)" + value;
   }
 
-  static String withoutSecrets(String text) {
-    return without(ALL, text);
+  static String withoutCredentials(String text) {
+    return without(CREDENTIALS, text);
   }
 
-  static String withoutLogins(String text) {
-    return without(LOGINS, text);
+  static String withoutPasswords(String text) {
+    return without(PASSWORDS, withoutCredentials(text));
+  }
+
+  static String withoutSecrets(String text) {
+    return without(PASSWORDS, without(GUESSES, withoutCredentials(text)));
   }
 
   private static String without(List<Form> forms, String text) {

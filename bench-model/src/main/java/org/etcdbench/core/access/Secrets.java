@@ -1,114 +1,91 @@
 package org.etcdbench.core.access;
 
-import static org.etcdbench.core.access.SecretForms.IN_QUERY;
 import static org.etcdbench.core.access.SecretForms.NAME;
 
-import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Redacts secrets from all text that is printed, saved or quoted: messages, profiles, imported
- * files and lines of logs. Immutable.
+ * Redacts one message, field or quote. Never pass a document: a replacement can break its syntax.
+ * The less of a text etcd-bench understands, the more is taken for a secret.
  */
 public final class Secrets {
   /** The replacement for a redacted secret. */
   public static final String HIDDEN = "***";
 
-  /** Knows no specific secrets, and redacts by pattern only. */
-  public static final Secrets UNKNOWN = new Secrets(Set.of());
-
-  /** {@code --secret NAME} of {@code workers} names a Kubernetes Secret. */
-  private static final Pattern OPTION = Pattern.compile("(?i)(?!--secret$)--?[\\w.-]*?" + NAME);
-
   private static final Pattern FIELD = Pattern.compile("(?i)" + NAME + "$");
+
+  /** The settings that hold etcd's keys, or whose own keys are the names of key sets. */
+  private static final Pattern OF_KEYS = Pattern.compile("(?:^|\\.)(?:existing[-_]keys|factor)\\b");
+
+  private static final Pattern OVERRIDE = Pattern.compile("\\s*+([\\w.-]++)\\s*+=");
 
   /** Substrings of the JVM's options that hold or locate a secret. */
   private static final List<String> IN_JVM_OPTION =
       List.of("password", "passwd", "passphrase", "pwd", "secret", "token", "key", "credential");
 
-  private static final Pattern USER_OPTION = Pattern.compile("(?i)-u|--user(?:name)?");
+  private Secrets() {}
 
-  /** Captures the password of a URL, or its user if that is all it has, which may be a token. */
-  private static final Pattern IN_URL = Pattern.compile("://(?:[^:@]*:)?((?:(?!://).)*)@");
-
-  /** Captures the password in {@code user:password@host}, but no port, image tag or SSH user. */
-  private static final Pattern BEFORE_HOST =
-      Pattern.compile("(?:^|[,=])[^\\s:/@,=]+:(?!//|\\d+,)(.*?)@(?!sha\\d+:)[^@,]*(?=,|$)");
-
-  private static final Pattern ASSIGNED =
-      Pattern.compile("(?is)(?:" + NAME + "\\s*=|" + IN_QUERY + ")\\s*(.+)$");
-  private static final Pattern ASSIGNED_USER =
-      Pattern.compile("(?is)user(?:name)?\\s*=[^:=]*:(?!//)(.+)$");
-
-  /** Shorter secrets match only as whole words, to limit false matches. */
-  private static final int SHORT = 4;
-
-  private final List<Pattern> known;
-
-  private Secrets(Set<String> known) {
-    this.known =
-        known.stream()
-            .filter(secret -> !secret.isBlank())
-            // longest first, because one secret may contain another
-            .sorted(Comparator.comparing(String::length).reversed())
-            .map(Secrets::pattern)
-            .toList();
-  }
-
-  private static Pattern pattern(String secret) {
-    String literal = Pattern.quote(secret);
-    return Pattern.compile(
-        secret.length() < SHORT ? "(?<![\\w])" + literal + "(?![\\w])" : literal);
-  }
-
-  /** Collects secrets mistakenly passed as arguments, to redact every later occurrence. */
-  public static Secrets in(List<String> arguments) {
-    Set<String> found = new LinkedHashSet<>();
-    for (int i = 0; i < arguments.size(); i++) {
-      String argument = arguments.get(i);
-      String next = i + 1 < arguments.size() ? arguments.get(i + 1) : "";
-      if (OPTION.matcher(argument).matches()) {
-        found.add(next);
-      } else if (USER_OPTION.matcher(argument).matches() && next.indexOf(':') >= 0) {
-        found.add(next.substring(next.indexOf(':') + 1));
-      }
-      assigned(ASSIGNED, argument, found);
-      assigned(ASSIGNED_USER, argument, found);
-      assigned(IN_URL, argument, found);
-      assigned(BEFORE_HOST, argument, found);
-      if (argument.toUpperCase(Locale.ROOT).contains("PRIVATE KEY-----")) {
-        found.add(argument);
-        found.addAll(argument.lines().toList());
-      }
-    }
-    return new Secrets(found);
-  }
-
-  /** Also adds each list element, because a message may quote just one. */
-  private static void assigned(Pattern pattern, String argument, Set<String> found) {
-    Matcher matcher = pattern.matcher(argument);
-    while (matcher.find()) {
-      found.add(matcher.group(1));
-      found.addAll(List.of(matcher.group(1).split(",")));
-    }
-  }
-
-  /** Replaces known secrets, and text that looks like a secret, with {@link #HIDDEN}. */
-  public String hidden(String text) {
-    return SecretForms.withoutSecrets(hiddenIfKnown(text));
+  /**
+   * Replaces only credentials, such as the login in a URL. It is for messages, URLs and arguments,
+   * in which a path such as {@code results/pass=1} must stay intact.
+   */
+  public static String hiddenInMessage(String message) {
+    return SecretForms.withoutCredentials(message);
   }
 
   /**
-   * Replaces only passwords and the users of URLs. It is for names that tell tests apart, in which
+   * Also replaces the value behind the word password. It is for names and descriptions, in which
    * text such as {@code token=a} is a label.
    */
   public static String hiddenInLabel(String label) {
-    return SecretForms.withoutLogins(label);
+    return SecretForms.withoutPasswords(label);
+  }
+
+  /** Replaces all that looks like a secret. It is for text from or for another program. */
+  public static String hiddenInQuote(String quote) {
+    return SecretForms.withoutSecrets(quote);
+  }
+
+  /**
+   * Redacts the value of a profile's setting. Values that identify a test, such as keys, stay.
+   *
+   * @param key with dots between its levels, as in {@code etcd.args}
+   */
+  public static String hiddenInSetting(String key, String value) {
+    if (OF_KEYS.matcher(key).find()) {
+      return value;
+    }
+    if (key.startsWith("etcd.")) {
+      return hiddenForMembers(key, value);
+    }
+    if (isSecret(key)) {
+      return HIDDEN;
+    }
+    return key.endsWith("user") ? hiddenInLogin(value) : hiddenInLabel(value);
+  }
+
+  /** A flag or variable with a secret's name may hold a path or a switch. */
+  private static String hiddenForMembers(String key, String value) {
+    String list = String.join(",", SecretArguments.hidden(List.of(value.split(",", -1))));
+    String assignment = hiddenInQuote(key + "=" + list);
+    String shown = assignment.substring(assignment.indexOf('=') + 1);
+    return isSecret(key) && !shown.equals(value) ? HIDDEN : shown;
+  }
+
+  /** Like {@link #hiddenInSetting}, for {@code key=value}. */
+  public static String hiddenInOverride(String override) {
+    Matcher key = OVERRIDE.matcher(override);
+    return key.lookingAt()
+        ? key.group() + hiddenInSetting(key.group(1), override.substring(key.end()))
+        : hiddenInMessage(override);
+  }
+
+  /** Replaces the password in {@code name:password}. */
+  static String hiddenInLogin(String login) {
+    return login.replaceFirst("(?s):.*", ":" + HIDDEN);
   }
 
   /**
@@ -120,20 +97,11 @@ public final class Secrets {
     int value = option.indexOf('=');
     return value >= 0 && IN_JVM_OPTION.stream().anyMatch(lower::contains)
         ? option.substring(0, value + 1) + HIDDEN
-        : UNKNOWN.hidden(option);
+        : hiddenInQuote(option);
   }
 
   /** Whether a field with this name holds a secret. */
   public static boolean isSecret(String field) {
     return FIELD.matcher(field).find();
-  }
-
-  /** Replaces only known secrets with {@link #HIDDEN}. */
-  public String hiddenIfKnown(String text) {
-    String shown = text;
-    for (Pattern secret : known) {
-      shown = secret.matcher(shown).replaceAll(HIDDEN);
-    }
-    return shown;
   }
 }

@@ -2,7 +2,6 @@ package org.etcdbench.core.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import org.etcdbench.testing.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +31,7 @@ class SecretsTest {
         "# db_secret: PW | # db_secret: ***",
       })
   void hidesWhatLooksLikeASecret(String text, String shown) {
-    assertThat(Secrets.UNKNOWN.hidden(text).strip()).isEqualTo(shown);
+    assertThat(Secrets.hiddenInQuote(text).strip()).isEqualTo(shown);
   }
 
   @ParameterizedTest
@@ -65,8 +64,8 @@ class SecretsTest {
           unrecognized environment variable ETCD_PW=PW  | unrecognized environment variable ETCD_PW=***
           """)
   void hidesSecretsInCommandsAndLogsOnce(String text, String shown) {
-    assertThat(Secrets.UNKNOWN.hidden(text)).isEqualTo(shown);
-    assertThat(Secrets.UNKNOWN.hidden(shown)).isEqualTo(shown);
+    assertThat(Secrets.hiddenInQuote(text)).isEqualTo(shown);
+    assertThat(Secrets.hiddenInQuote(shown)).isEqualTo(shown);
   }
 
   @Test
@@ -74,7 +73,7 @@ class SecretsTest {
     String text =
         "etcdctl --password \\\n  PW\n-----BEGIN EC PRIVATE KEY-----\nPW\nPW==\n-----END EC";
 
-    assertThat(Secrets.UNKNOWN.hidden(text)).doesNotContain("PW").endsWith("\n-----END EC");
+    assertThat(Secrets.hiddenInQuote(text)).doesNotContain("PW").endsWith("\n-----END EC");
   }
 
   /** With a quadratic pattern, this would run for hours. */
@@ -84,7 +83,7 @@ class SecretsTest {
   void finishesALongLineOfOnePattern(String piece) {
     String signs = "\n@ user pass ? eyj k10 etcd_ authorization private key-----";
 
-    assertThat(Secrets.UNKNOWN.hidden(piece.repeat(200_000) + signs)).endsWith(signs);
+    assertThat(Secrets.hiddenInQuote(piece.repeat(200_000) + signs)).endsWith(signs);
   }
 
   @Test
@@ -125,68 +124,38 @@ class SecretsTest {
         "http://host:2381/metrics?format=text"
       })
   void leavesOtherTextAsItIs(String text) {
-    assertThat(Secrets.UNKNOWN.hidden(text)).isEqualTo(text);
+    assertThat(Secrets.hiddenInQuote(text)).isEqualTo(text);
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "--password hunter2",
-        "--password=hunter2",
-        "--etcd-passwd hunter2",
-        "--user root:hunter2",
-        "--user=root:hunter2",
-        "-u root:hunter2",
-        "-p access.user=root:hunter2",
-        "-p access.password=hunter2",
-        "--endpoints http://root:hunter2@host:2379",
-        "--endpoints root:hunter2@host:2379",
-        "--endpoints a:b@h1:2379,root:hunter2@h2:2379",
-        "--endpoints root:hunter2,b@host:2379",
-        "--endpoints http://h1:1,http://root:hunter2@h2:1",
-        "--endpoints http://root:a,hunter2@host:2379",
-        "--endpoints http://root:hunter2,b@host:2379",
-        "--endpoints http://host:2379?password=hunter2",
-        "--metrics-urls m1=http://root:hunter2@host:2381"
+        "Result: results/pass=1/20270101T000000Z-t",
+        "Result: results/user=a:b/password=1",
+        "base: token=jwt-rs256",
+        "import t.csv --as Pass=run --as PASS=run",
+        "pass: 2, after the upgrade",
+        "no key begins with /app/token=abc or user:17:name"
       })
-  void redactsEveryOccurrenceOfASecretArgument(String line) {
-    Secrets secrets = Secrets.in(List.of(line.split(" ")));
-
-    assertThat(secrets.hiddenIfKnown("Unmatched argument: 'hunter2'"))
-        .isEqualTo("Unmatched argument: '***'");
-  }
-
-  @Test
-  void findsAKeyThatWasGivenInsteadOfItsFile() {
-    String pem = "-----BEGIN PRIVATE KEY-----\nMIIEvQIBADAN\n-----END PRIVATE KEY-----";
-
-    assertThat(Secrets.in(List.of("--key", pem)).hidden("key " + pem + ": no such file"))
-        .doesNotContain("MIIEvQIBADAN");
-    assertThat(Secrets.in(List.of("--key", pem)).hidden("MIIEvQIBADAN")).isEqualTo("***");
-  }
-
-  @Test
-  void hidesShortSecretsAsWholeWords() {
-    Secrets secrets = Secrets.in(List.of("--password", "e"));
-
-    assertThat(secrets.hidden("no such option, got 'e'")).isEqualTo("no such option, got '***'");
+  void aMessageKeepsPathsLabelsAndKeys(String message) {
+    assertThat(Secrets.hiddenInMessage(message)).isEqualTo(message);
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "run quick --endpoints http://127.0.0.1:2379,http://127.0.0.1:2380 --user root",
-        "run quick --password-file quick --key quick",
-        "workers --kubernetes 2 --secret simple",
-        "cluster up --etcd-arg --auth-token=simple",
-        "run quick --hosts root@127.0.0.1:2379,root@simple,quick",
-        "predict results/2379@20,2380,simple/latest",
-        "run quick --image etcd:simple@sha256:abc",
-        "disturb quick --event quick@20s,simple@caught-up"
-      })
-  void findsNoSecretsInOrdinaryArguments(String line) {
-    String text = "quick root simple 2379 2380 http 127.0.0.1";
-
-    assertThat(Secrets.in(List.of(line.split(" "))).hiddenIfKnown(text)).isEqualTo(text);
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          existing-keys.key=/app/password=abc       | existing-keys.key=/app/password=abc
+          variant=token=a                           | variant=token=a
+          /builds/pass=1/etcd                       | /builds/pass=1/etcd
+          etcd.env.APP_CREDENTIALS=/run/a.json      | etcd.env.APP_CREDENTIALS=/run/a.json
+          etcd.env.APP_TOKEN=a b                    | etcd.env.APP_TOKEN=***
+          etcd.args=--discovery-password,a,--debug  | etcd.args=--discovery-password,***,--debug
+          access.user=root:a b                      | access.user=root:***
+          observe.metrics-urls=http://a/m?token=b   | observe.metrics-urls=http://a/m?token=***
+          """)
+  void theKeyOfAnOverrideDecidesWhatIsSecret(String override, String shown) {
+    assertThat(Secrets.hiddenInOverride(override)).isEqualTo(shown);
   }
 }

@@ -79,7 +79,7 @@ public record TuningView(
     for (int i = 0; i < results.size(); i++) {
       Targets targets = Targets.of(results.get(i));
       if (!targets.objectives().isEmpty()) {
-        String title = Secrets.UNKNOWN.hidden("Targets with " + assignments(i, ", "));
+        String title = Secrets.hiddenInLabel("Targets with " + assignments(i, ", "));
         documents.add(Document.of(title, List.of(TargetNotes.of(targets))));
       }
     }

@@ -37,6 +37,6 @@ public final class LogQuotes {
 
   /** Hides secrets, and the parts of keys that can name a person. Call it before any cut. */
   public static String shareable(String text) {
-    return QuotedKeys.hidden(Secrets.UNKNOWN.hidden(text));
+    return QuotedKeys.hidden(Secrets.hiddenInQuote(text));
   }
 }

@@ -40,6 +40,6 @@ public final class MemberSetups {
   private static String setting(String name, String value) {
     return Secrets.isSecret(name)
         ? name + "=" + Secrets.HIDDEN
-        : Secrets.UNKNOWN.hidden(name + "=" + value);
+        : Secrets.hiddenInQuote(name + "=" + value);
   }
 }

@@ -9,12 +9,11 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.result.BenchResult;
 
 /**
- * Redacts an imported result, any of whose texts can quote the user's files. Stored results are
+ * Redacts the fields of an imported result, which can quote the user's files. Stored results are
  * redacted when they are read, because they may hold secrets.
  */
 final class ImportedSecrets {
@@ -23,25 +22,25 @@ final class ImportedSecrets {
 
   private final Multiset<String> redactedVariants = HashMultiset.create();
 
+  /** The redacted form of each other text, since most are repeated in every row. */
+  private final Map<String, String> names = new HashMap<>();
+
+  private boolean found;
+
   private ImportedSecrets() {}
 
   /** Returns the result without secrets. A result that was measured is returned as it is. */
   static BenchResult hiddenIn(BenchResult result) {
-    if (!result.imported() || !hasSecrets(result.profile())) {
+    if (!result.imported()) {
       return result;
     }
+    ImportedSecrets secrets = new ImportedSecrets();
+    JsonNode tree = secrets.hidden("", RunJson.MAPPER.valueToTree(result));
     try {
-      JsonNode tree = RunJson.MAPPER.valueToTree(result);
-      return RunJson.MAPPER.treeToValue(new ImportedSecrets().hidden("", tree), BenchResult.class);
+      return secrets.found ? RunJson.MAPPER.treeToValue(tree, BenchResult.class) : result;
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("cannot redact result " + result.id(), e);
     }
-  }
-
-  /** All other texts derive from these. A secret may be hidden here, and still be in a row. */
-  private static boolean hasSecrets(BenchResult.ProfileSource source) {
-    return Stream.concat(Stream.of(source.text()), source.overrides().stream())
-        .anyMatch(text -> Secrets.UNKNOWN.hidden(text).contains(Secrets.HIDDEN));
   }
 
   private JsonNode hidden(String field, JsonNode node) {
@@ -52,13 +51,21 @@ final class ImportedSecrets {
         array.set(i, hidden(field, array.get(i)));
       }
     } else if (node.isTextual()) {
-      String text = node.textValue();
-      return TextNode.valueOf(
-          field.equals("variant")
-              ? variants.computeIfAbsent(text, this::distinct)
-              : Secrets.UNKNOWN.hidden(text));
+      String shown = hiddenText(field, node.textValue());
+      found |= !shown.equals(node.textValue());
+      return TextNode.valueOf(shown);
     }
     return node;
+  }
+
+  /** A finding may quote another tool's error. Other fields hold names and paths. */
+  private String hiddenText(String field, String text) {
+    return switch (field) {
+      case "variant" -> variants.computeIfAbsent(text, this::distinct);
+      case "message" -> Secrets.hiddenInQuote(text);
+      case "overrides" -> Secrets.hiddenInOverride(text);
+      default -> names.computeIfAbsent(text, Secrets::hiddenInMessage);
+    };
   }
 
   /** A variant is part of its test's ID, so those that differ only in a password are numbered. */
