@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.util.Words;
 import org.etcdbench.imports.benchmark.OriginalLayout;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +74,7 @@ final class BenchmarkText {
   private BenchmarkText(String file, Notes notes) {
     this.file = file;
     this.notes = notes;
-    this.titles = new OutputTitles(file);
+    this.titles = new OutputTitles(file, notes);
     this.commands = new BenchmarkCommands(file, notes, titles);
   }
 
@@ -155,9 +156,8 @@ final class BenchmarkText {
           && !(number == lastLine && open != null && open.interrupt())) {
         throw new ImportException(
             place(number),
-            "the line is truncated or is not in the format of etcd's benchmark tool: '"
-                + line
-                + "'");
+            "the line is truncated or is not in the format of etcd's benchmark tool"
+                + (notes.mayQuote(number) ? ": '" + Secrets.hiddenInQuote(line) + "'" : ""));
       }
       takeOther(line, number);
     }
@@ -216,7 +216,8 @@ final class BenchmarkText {
       open.bucket(Long.parseLong(bucket.group(2)));
     } else if (open != null && open.hasFailures() && error.matches()) {
       open.error(
-          Long.parseLong(error.group(1)), Ascii.truncate(error.group(2), MAX_ERROR_CHARS, "..."));
+          Long.parseLong(error.group(1)),
+          Ascii.truncate(Secrets.hiddenInQuote(error.group(2)), MAX_ERROR_CHARS, "..."));
     } else {
       return false;
     }

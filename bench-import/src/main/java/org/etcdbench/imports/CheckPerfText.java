@@ -57,7 +57,7 @@ final class CheckPerfText {
   private CheckPerfText(String file, Notes notes) {
     this.file = file;
     this.notes = notes;
-    this.titles = new OutputTitles(file);
+    this.titles = new OutputTitles(file, notes);
   }
 
   static boolean in(String text) {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.ScenarioKey;
 
@@ -92,9 +93,9 @@ final class ContextKeys {
     if (operation.isPresent() && OperationWords.exclude(title.operations(), operation.get())) {
       throw new ImportException(
           place(title.line()),
-          "the title '%s' names another operation than -p operation=%s; %s, or reword the title if it describes something else"
+          "%s names another operation than -p operation=%s; %s, or reword the title if it describes something else"
               .formatted(
-                  quoted(title.text()),
+                  notes.mayQuote(title.line()) ? "the title " + quoted(title.text()) : "this line",
                   operation.get().label(),
                   readable
                       ? "omit that option to take the operations from the titles"
@@ -116,20 +117,24 @@ final class ContextKeys {
    */
   private void warnOfMentions(RowDraft row, Operation operation) {
     Stream.concat(
-            row.titles().stream().map(SectionTitle::text),
-            Stream.of(file.substring(file.lastIndexOf('/') + 1)))
-        .filter(text -> !mentions(text).isEmpty())
+            row.titles().stream(),
+            Stream.of(SectionTitle.ofRemark(0, file.substring(file.lastIndexOf('/') + 1))))
+        .filter(title -> !mentions(title.text()).isEmpty())
         .findFirst()
-        .filter(text -> OperationWords.exclude(mentions(text), operation))
+        .filter(title -> OperationWords.exclude(mentions(title.text()), operation))
+        .map(title -> notes.mayQuote(title.line()) ? quoted(title.text()) : "line " + title.line())
         .ifPresent(
             text ->
                 notes.warn(
-                    "%s: -p operation=%s applies, although '%s' names another operation"
-                        .formatted(file, operation.label(), quoted(text))));
+                    "%s: -p operation=%s applies, although %s names another operation"
+                        .formatted(file, operation.label(), text)));
   }
 
   private static String quoted(String text) {
-    return Ascii.truncate(Meanings.typable(text), SectionTitles.MAX_CHARS, "...");
+    return "'"
+        + Ascii.truncate(
+            Meanings.typable(Secrets.hiddenInLabel(text)), SectionTitles.MAX_CHARS, "...")
+        + "'";
   }
 
   private Set<Operation> mentions(String text) {

@@ -47,7 +47,7 @@ final class DbtesterText {
   private DbtesterText(String file, Notes notes) {
     this.file = file;
     this.notes = notes;
-    this.titles = new OutputTitles(file);
+    this.titles = new OutputTitles(file, notes);
   }
 
   static boolean in(String text) {

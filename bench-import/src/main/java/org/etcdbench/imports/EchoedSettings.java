@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.etcdbench.core.access.Secrets;
 
 /** Reads a line of settings that a script prints above an output, such as {@code disk=local}. */
 final class EchoedSettings {
@@ -38,7 +39,9 @@ final class EchoedSettings {
       String name = word.group("name");
       if (name != null) {
         String value = Meanings.typable(word.group("value").replaceAll("[\"']", ""));
-        if (!NO_SETTING.matcher(name).matches() && !OutputTitles.isTimestamp(value)) {
+        if (!NO_SETTING.matcher(name).matches()
+            && !Secrets.isSecret(name)
+            && !OutputTitles.isTimestamp(value)) {
           settings.put(name, value);
         }
       } else if (!INTRODUCTION.matcher(word.group()).matches()

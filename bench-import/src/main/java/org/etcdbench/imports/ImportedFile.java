@@ -7,7 +7,6 @@ import org.etcdbench.core.result.ScenarioResult;
 /**
  * The parsed contents of an imported file.
  *
- * @param text the original content
  * @param rows one per test, in file order; none if the file only repeats tests of an earlier file
  * @param etcdVersions the distinct etcd versions in the file
  * @param warnings one sentence for each assumption made or part ignored
@@ -17,7 +16,6 @@ import org.etcdbench.core.result.ScenarioResult;
  */
 public record ImportedFile(
     String name,
-    String text,
     ImportFormat format,
     List<ScenarioResult> rows,
     List<String> etcdVersions,
@@ -28,7 +26,6 @@ public record ImportedFile(
 
   public ImportedFile {
     Objects.requireNonNull(name, "name is null");
-    Objects.requireNonNull(text, "text is null");
     Objects.requireNonNull(format, "format is null");
     rows = List.copyOf(rows);
     etcdVersions = List.copyOf(etcdVersions);

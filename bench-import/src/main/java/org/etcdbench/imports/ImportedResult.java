@@ -2,7 +2,6 @@ package org.etcdbench.imports;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
@@ -31,7 +30,8 @@ public final class ImportedResult {
   }
 
   /**
-   * Combines the rows of all files, in order, and redacts secrets.
+   * Combines the rows of all files, in order, and redacts them. It keeps no copy of the files,
+   * because no pattern finds every secret in a pasted session.
    *
    * @param at the import time, since the measurement time is unknown
    * @param toolVersion the version of etcd-bench
@@ -56,7 +56,7 @@ public final class ImportedResult {
             at,
             new ProfileSource(
                 joined(files.stream().map(ImportedFile::name)),
-                text(files),
+                "",
                 settings,
                 null,
                 null,
@@ -78,14 +78,6 @@ public final class ImportedResult {
     return result.scenarios().stream()
         .filter(row -> row.measuredAnything() && row.verdict().valid())
         .count();
-  }
-
-  private static String text(List<ImportedFile> files) {
-    return files.size() == 1
-        ? files.get(0).text()
-        : files.stream()
-            .map(file -> String.format(Locale.ROOT, "# %s\n%s", file.name(), file.text()))
-            .collect(Collectors.joining("\n"));
   }
 
   private static Environment environment(

@@ -130,8 +130,7 @@ public final class Importer {
     return words.map(meanings::spelled).distinct().toList();
   }
 
-  private record Parsed(
-      String name, String content, ImportFormat format, List<RowDraft> drafts, Notes notes) {}
+  private record Parsed(String name, ImportFormat format, List<RowDraft> drafts, Notes notes) {}
 
   private ImportedFile build(Parsed file, Map<RowDraft, List<RowDraft>> byFirstRun)
       throws ImportException {
@@ -155,7 +154,6 @@ public final class Importer {
     checkVersion(notes);
     return new ImportedFile(
         file.name(),
-        file.content(),
         file.format(),
         rows,
         notes.etcdVersions(),
@@ -182,6 +180,7 @@ public final class Importer {
     }
     boolean json = text.stripLeading().startsWith("{");
     List<String> shown = LogPrefix.removed(withoutLongLines(name, all, json ? new Notes() : notes));
+    notes.unquotable(ShellSession.linesIn(shown));
     List<String> lines = UnderlinedTitles.asHeadings(PastedDiagnostics.removed(name, shown, notes));
     Tables tables = new Tables(name, given, meanings, notes);
     ImportFormat format =
@@ -199,7 +198,7 @@ public final class Importer {
               + (forced == null ? "" : " in this format; omit --from to detect the format"));
     }
     UnreadThroughputs.warn(name, lines, drafts, notes);
-    return new Parsed(name, content, format, drafts, notes);
+    return new Parsed(name, format, drafts, notes);
   }
 
   /** Tools may log a line for each failed request, so their output has no line limit. */

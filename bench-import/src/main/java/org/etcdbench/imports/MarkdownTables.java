@@ -70,7 +70,8 @@ final class MarkdownTables {
       if (isRule(line)) {
         continue;
       }
-      boolean row = isRow(line);
+      // a pipeline has bars too
+      boolean row = isRow(line) && (line.startsWith("|") || !ShellSession.isCommand(line));
       if (row && !within && begins(lines, i)) {
         tables.headings(i + 1, cells(line));
       } else if (row && (within || cells(line).size() == tables.columns())) {

@@ -20,6 +20,7 @@ final class Notes {
   private final Set<StatedSize> sizes = new LinkedHashSet<>();
   private final Set<String> applied = new HashSet<>();
   private final BitSet readLines = new BitSet();
+  private final BitSet unquotableLines = new BitSet();
   private final List<TableReading> readings = new ArrayList<>();
   private final Set<String> etcdVersions = new LinkedHashSet<>();
   private final Map<ScenarioKey, Integer> contradicted = new EnumMap<>(ScenarioKey.class);
@@ -40,6 +41,15 @@ final class Notes {
 
   boolean wasRead(int line) {
     return readLines.get(line);
+  }
+
+  /** Records the lines that no label or message may repeat; see {@link ShellSession}. */
+  void unquotable(BitSet lines) {
+    unquotableLines.or(lines);
+  }
+
+  boolean mayQuote(int line) {
+    return !unquotableLines.get(line);
   }
 
   static UnknownWord heading(String text) {

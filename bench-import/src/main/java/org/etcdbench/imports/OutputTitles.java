@@ -4,9 +4,11 @@ import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -55,6 +57,8 @@ final class OutputTitles {
 
   private final Map<Integer, String> byLevel = new HashMap<>();
   private final Map<String, Integer> settingLevels = new HashMap<>();
+  private final Set<Integer> unquotableLevels = new HashSet<>();
+  private final Notes notes;
   private final Titles sizes = new Titles();
   private final SectionTitles sections = new SectionTitles();
   private int nextLine;
@@ -62,7 +66,8 @@ final class OutputTitles {
   /** The titles before this line belong to earlier outputs. */
   private int firstNewLine;
 
-  OutputTitles(String file) {
+  OutputTitles(String file, Notes notes) {
+    this.notes = notes;
     byLevel.putAll(ofPath(file));
   }
 
@@ -126,22 +131,30 @@ final class OutputTitles {
     Map<String, String> settings = EchoedSettings.in(text);
     String title = withoutRepetition(text);
     if (!settings.isEmpty()) {
-      settings.forEach(this::takeSetting);
+      settings.forEach((name, value) -> takeSetting(name + "=" + value, name, number));
     } else if (!title.isEmpty()) {
       int level = TITLE.matcher(text).matches() ? Titles.level(text) : SIZE_LABEL_LEVEL;
-      byLevel.put(level, withoutSize(title));
+      put(level, withoutSize(title), number);
       sizes.take(text);
     }
   }
 
   /** Each name has a level of its own, so a variant has only the settings that differ. */
-  private void takeSetting(String name, String value) {
-    String setting = name + "=" + value;
+  private void takeSetting(String setting, String name, int line) {
     if (SizeWords.in(setting).isEmpty()) {
       int next = SIZE_LABEL_LEVEL + 1 + settingLevels.size();
-      byLevel.put(settingLevels.computeIfAbsent(name, any -> next), setting);
+      put(settingLevels.computeIfAbsent(name, any -> next), setting, line);
     } else {
       sizes.take(setting);
+    }
+  }
+
+  private void put(int level, String title, int line) {
+    byLevel.put(level, title);
+    if (notes.mayQuote(line)) {
+      unquotableLevels.remove(level);
+    } else {
+      unquotableLevels.add(level);
     }
   }
 
@@ -171,6 +184,7 @@ final class OutputTitles {
   /** Records the origin of a row, with the current titles. */
   void describe(RowDraft row, Map<String, String> settings, boolean repeatable) {
     row.origin(new Origin(settings, byLevel, repeatable));
+    row.unquotable(unquotableLevels);
     sizes.ofResults().ifPresent(row::titledSize);
     sizes.mentioned().ifPresent(row::mentionedSize);
     endOutput();

@@ -68,6 +68,7 @@ final class OutputVariants {
     List<Integer> levels = differing(rows.stream().map(row -> origin(row).titles()).toList());
     return row ->
         levels.stream()
+            .filter(row::mayQuote)
             .map(level -> origin(row).titles().getOrDefault(level, ""))
             .filter(title -> !title.isEmpty())
             .collect(Collectors.joining(", "));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.ImportedFigures;
@@ -45,6 +46,7 @@ final class RowDraft {
   private @Nullable StatedSize titledSize;
   private @Nullable StatedSize mentionedSize;
   private List<SectionTitle> titles = List.of();
+  private Set<Integer> unquotableLevels = Set.of();
 
   /** A blank cell that may have been merged with the value above it. */
   private record Blank(String place, String above) {}
@@ -154,6 +156,15 @@ final class RowDraft {
   /** Empty for the output of a tool. */
   Optional<TableOrigin> tableOrigin() {
     return Optional.ofNullable(tableOrigin);
+  }
+
+  /** Records the levels of the origin's titles that must not become a label. */
+  void unquotable(Set<Integer> levels) {
+    unquotableLevels = Set.copyOf(levels);
+  }
+
+  boolean mayQuote(int level) {
+    return !unquotableLevels.contains(level);
   }
 
   /** Returns a value that rows share if their keys and variants are equal so far. */

@@ -110,14 +110,14 @@ final class SectionTitles {
             .toList());
   }
 
-  /** The words of the last title of each level, without its settings. */
-  Map<Integer, String> names() {
-    Map<Integer, String> names = new HashMap<>();
+  /** The last title of each level that is short enough to be a name. */
+  Map<Integer, SectionTitle> names() {
+    Map<Integer, SectionTitle> names = new HashMap<>();
     byLevel.forEach(
         (level, some) ->
             some.stream()
                 .filter(title -> title.text().length() <= MAX_CHARS)
-                .forEach(title -> names.put(level, title.description().rest())));
+                .forEach(title -> names.put(level, title)));
     return names;
   }
 

@@ -1,5 +1,6 @@
 package org.etcdbench.imports;
 
+import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -115,7 +116,10 @@ final class TableContext {
   /** Completes the rows of the table below the lines that were read last. */
   void apply(List<RowDraft> rows) {
     Map<Integer, String> names = OutputTitles.ofPath(file);
-    names.putAll(titles.names());
+    Map<Integer, SectionTitle> named = titles.names();
+    named.forEach((level, title) -> names.put(level, title.description().rest()));
+    Set<Integer> unquotable =
+        Maps.filterValues(named, title -> !notes.mayQuote(title.line())).keySet();
     List<SectionTitle> nearestFirst = titles.nearestFirst();
     List<TableCommand> inScope =
         commands.stream()
@@ -131,6 +135,7 @@ final class TableContext {
       own.forEach(unused::remove);
       Map<String, String> settings = own.isEmpty() ? Map.of() : applyCommands(own, row);
       row.tableOrigin(new TableOrigin(rows.get(0).source(), settings, names));
+      row.unquotable(unquotable);
     }
     context.report("table");
     if (!commands.isEmpty() && unused.size() == commands.size()) {

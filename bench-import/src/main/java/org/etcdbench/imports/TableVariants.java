@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.etcdbench.core.util.Units;
@@ -28,7 +29,7 @@ final class TableVariants {
         row -> origin(row).settings(),
         one -> (one.getKey() + " " + one.getValue()).strip(),
         "command");
-    add(rows, row -> origin(row).titles(), Map.Entry::getValue, "section");
+    add(rows, row -> origin(row).titles(), Map.Entry::getValue, RowDraft::mayQuote, "section");
     addRequests(rows);
   }
 
@@ -72,6 +73,15 @@ final class TableVariants {
       Function<RowDraft, Map<K, String>> property,
       Function<Map.Entry<K, String>, String> words,
       String noun) {
+    add(rows, property, words, (row, key) -> true, noun);
+  }
+
+  private static <K extends Comparable<K>> void add(
+      List<RowDraft> rows,
+      Function<RowDraft, Map<K, String>> property,
+      Function<Map.Entry<K, String>, String> words,
+      BiPredicate<RowDraft, K> quotable,
+      String noun) {
     if (!Groups.differ(rows, property)) {
       return;
     }
@@ -84,18 +94,21 @@ final class TableVariants {
         alike.forEach(row -> tables.add(origin(row).table()));
       }
     }
-    Function<RowDraft, List<String>> parts =
+    Function<RowDraft, Stream<Map.Entry<K, String>>> own =
         row ->
             new TreeMap<>(property.apply(row))
-                .entrySet().stream()
-                    .filter(one -> differing.contains(one.getKey()))
-                    .map(words)
-                    .filter(text -> !text.isEmpty())
-                    .toList();
+                .entrySet().stream().filter(one -> differing.contains(one.getKey()));
     OutputVariants.label(
         rows.stream().filter(row -> tables.contains(origin(row).table())).toList(),
-        parts,
-        row -> String.join(", ", parts.apply(row)),
+        row -> texts(own.apply(row).map(words)),
+        row ->
+            String.join(
+                ", ",
+                texts(own.apply(row).filter(one -> quotable.test(row, one.getKey())).map(words))),
         noun);
+  }
+
+  private static List<String> texts(Stream<String> parts) {
+    return parts.filter(text -> !text.isEmpty()).toList();
   }
 }

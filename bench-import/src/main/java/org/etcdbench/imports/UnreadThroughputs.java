@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.scenario.ScenarioKey;
 
 /**
@@ -86,16 +87,20 @@ final class UnreadThroughputs {
             .toList();
     if (!numbers.isEmpty()) {
       notes.warn(
-          "%s, line %d: the throughput in '%s' is not imported%s; put it in a table with headings or in a tool's whole output, with one format in each file"
+          "%s, line %d: the throughput in %s is not imported%s; put it in a table with headings or in a tool's whole output, with one format in each file"
               .formatted(
                   file,
                   numbers.get(0),
-                  Ascii.truncate(
-                      unread.line(numbers.get(0)).strip().replaceAll("\\s+", " "),
-                      MAX_QUOTED_CHARS,
-                      "..."),
+                  unread.quoted(numbers.get(0)),
                   others(numbers.subList(1, numbers.size()))));
     }
+  }
+
+  private String quoted(int number) {
+    String text = Secrets.hiddenInQuote(line(number)).strip().replaceAll("\\s+", " ");
+    return notes.mayQuote(number)
+        ? "'" + Ascii.truncate(text, MAX_QUOTED_CHARS, "...") + "'"
+        : "this line";
   }
 
   private static String others(List<Integer> numbers) {

@@ -56,7 +56,7 @@ final class YcsbText {
   private YcsbText(String file, Notes notes) {
     this.file = file;
     this.notes = notes;
-    this.titles = new OutputTitles(file);
+    this.titles = new OutputTitles(file, notes);
   }
 
   static boolean in(String text) {

@@ -162,7 +162,7 @@ class BenchmarkCommandsTest {
         ImportedResult.of(
             "id", Instant.EPOCH, "1", List.of(file), List.of(), GivenKeys.parse(List.of()));
 
-    assertThat(result.profile().text()).startsWith("benchmark --user=root:*** put");
+    assertThat(result.toString()).doesNotContain("hunter2");
   }
 
   @Test

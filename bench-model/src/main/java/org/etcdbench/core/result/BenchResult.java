@@ -44,6 +44,8 @@ public record BenchResult(
     Objects.requireNonNull(profile, "profile is null");
     Objects.requireNonNull(environment, "environment is null");
     scenarios = List.copyOf(scenarios);
+    // a stored import may hold a copy of its input, with secrets that no pattern finds
+    profile = areImported(scenarios) ? profile.withoutText() : profile;
     capacities = capacities == null || capacities.isEmpty() ? null : List.copyOf(capacities);
   }
 
@@ -62,7 +64,7 @@ public record BenchResult(
   /**
    * The profile and options that produced a result.
    *
-   * @param text the profile file's content
+   * @param text the profile file's content; empty for an import
    * @param overrides the command-line overrides, as typed
    * @param slo the service level objectives, or null; see {@link #objectives()}
    * @param events the events to apply under load, or null; see {@link #script()}
@@ -123,6 +125,21 @@ public record BenchResult(
     /** The runs that resuming dropped from tests that have no other run yet; may be empty. */
     public List<DroppedRun> dropped() {
       return droppedRuns == null ? List.of() : droppedRuns;
+    }
+
+    ProfileSource withoutText() {
+      return new ProfileSource(
+          name,
+          "",
+          overrides,
+          slo,
+          events,
+          goal,
+          resumes,
+          invocation,
+          resumedStops,
+          pair,
+          droppedRuns);
     }
 
     /** Returns a copy with these {@link #dropped} runs. */
@@ -277,8 +294,11 @@ public record BenchResult(
 
   /** Returns whether there are rows and all were imported from other tools. */
   public boolean imported() {
-    return !scenarios.isEmpty()
-        && scenarios.stream().allMatch(row -> row.importedRow().isPresent());
+    return areImported(scenarios);
+  }
+
+  private static boolean areImported(List<ScenarioResult> rows) {
+    return !rows.isEmpty() && rows.stream().allMatch(row -> row.importedRow().isPresent());
   }
 
   /** Returns each row's etcd version, or an empty string. Imported rows may have their own. */

@@ -36,6 +36,12 @@ public record ResultSummary(
     Objects.requireNonNull(profile, "profile is null");
     Objects.requireNonNull(environment, "environment is null");
     scenarios = List.copyOf(scenarios);
+    // an import has no runs and no cluster, and the cache must not repeat a stored copy of its
+    // input
+    profile =
+        scenarios.isEmpty() && environment.kindOfCluster().isEmpty()
+            ? profile.withoutText()
+            : profile;
     capacities = capacities == null || capacities.isEmpty() ? null : List.copyOf(capacities);
   }
 

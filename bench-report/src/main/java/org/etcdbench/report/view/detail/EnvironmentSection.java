@@ -64,7 +64,6 @@ public final class EnvironmentSection {
 
   private static Optional<Block> source(BenchResult result) {
     BenchResult.ProfileSource profile = result.profile();
-    boolean imported = result.imported();
     if (profile.text().isBlank()) {
       return Optional.empty();
     }
@@ -72,14 +71,10 @@ public final class EnvironmentSection {
     if (!profile.overrides().isEmpty()) {
       text.add(
           new Block.Prose(
-              (imported ? "Set on the command line: " : "Command-line overrides: ")
-                  + String.join(", ", profile.overrides())
-                  + "."));
+              "Command-line overrides: " + String.join(", ", profile.overrides()) + "."));
     }
-    String name = imported ? profile.name() : ReproduceCommand.profileFile(profile);
-    text.add(new Block.Verbatim(name, profile.text()));
-    String title = imported ? "Imported data" : "Profile used for this run";
-    return Optional.of(new Block.Folded(title, text));
+    text.add(new Block.Verbatim(ReproduceCommand.profileFile(profile), profile.text()));
+    return Optional.of(new Block.Folded("Profile used for this run", text));
   }
 
   private static Block files(BenchResult result, boolean hasSeries, Set<String> files) {

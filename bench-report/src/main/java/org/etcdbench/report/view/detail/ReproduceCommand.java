@@ -56,8 +56,7 @@ record ReproduceCommand(BenchResult result) {
 
   private boolean needsProfileFile() {
     BenchResult.ProfileSource profile = result.profile();
-    return !result.imported()
-        && !ResultCommand.isRecorded(result)
+    return !ResultCommand.isRecorded(result)
         && !profile.text().isBlank()
         && BuiltInProfiles.text(profile.name())
             .filter(text -> ProfileTexts.haveSameSettings(text, profile.text()))
