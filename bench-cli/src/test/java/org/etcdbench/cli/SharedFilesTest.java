@@ -2,6 +2,8 @@ package org.etcdbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,12 +43,26 @@ class SharedFilesTest {
 
       """;
 
+  /** Has four secrets, of which the last has no form that a pattern could recognize. */
+  private static final String SESSION =
+      """
+      $ sshpass -p hunter2 ssh root@node-1
+      $ echo hunter2 | sudo -S systemctl status etcd
+      $ export ETCD_ROOT_PW=hunter2
+      $ etcdctl get /app/db
+      /app/db
+      old-hunter2
+      """;
+
   private static final String TRANSCRIPT =
       "$ export ETCDCTL_USER=root:hunter2\n$ export ETCDCTL_PASSWORD='hunter2'\n"
           + "$ benchmark --endpoints http://root:hunter2@a:2379 put --key-size 8 --total 1000\n"
           + OUTPUT
           + "$ benchmark --endpoints http://root:hunter2@b:2379 put --key-size 8 --total 1000\n"
-          + OUTPUT.replace("0.0200", "0.0300");
+          + OUTPUT.replace("0.0200", "0.0300")
+          + SESSION
+          + "$ benchmark --endpoints http://root:hunter2@b:2379 put --key-size 8 --total 1000\n"
+          + OUTPUT.replace("0.0200", "0.0400");
 
   @TempDir Path directory;
 
@@ -84,26 +100,74 @@ class SharedFilesTest {
     }
   }
 
-  @Test
-  void anImportSavesNoPassword() throws IOException {
-    Path result = imported(TRANSCRIPT);
-
+  private static void assertNoSecretIn(Path result) throws IOException {
     try (Stream<Path> files = Files.list(result)) {
       assertThat(files.toList())
           .allSatisfy(file -> assertThat(Files.readString(file)).doesNotContain("hunter2"));
     }
-    assertThat(ResultStore.load(result).profile().text())
-        .contains("ETCDCTL_USER=root:***", "http://***@a:2379 put --key-size 8 --total 1000");
+  }
+
+  @Test
+  void anImportSavesNoSecretAndNoCopyOfItsInput() throws IOException {
+    Path result = imported(TRANSCRIPT);
+
+    assertNoSecretIn(result);
+    assertThat(Files.readString(result.resolve("run.json"))).doesNotContain("Summary:");
+  }
+
+  /** Gives an import the copy of its input, and the logins in its rows, that stored ones have. */
+  private Path storedImport() throws IOException {
+    Path runJson = imported(TRANSCRIPT).resolve("run.json");
+    JsonMapper mapper = new JsonMapper();
+    JsonNode result = mapper.readTree(Files.readString(runJson).replace("***@", "root:hunter2@"));
+    result.withObject("/profile").put("text", SESSION);
+    return Files.writeString(runJson, mapper.writeValueAsString(result));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"html", "markdown", "json", "csv"})
-  void aStoredImportWithPasswordsIsReportedWithoutThem(String format) throws IOException {
-    Path runJson = imported(TRANSCRIPT).resolve("run.json");
-    Files.writeString(
-        runJson, Files.readString(runJson).replace("***@", "root:***@").replace("***", "hunter2"));
+  @ValueSource(strings = {"text", "html", "markdown", "json", "csv", "jmh"})
+  void aStoredImportIsReportedWithoutItsInputAndIsNotRewritten(String format) throws IOException {
+    Path runJson = storedImport();
+    String stored = Files.readString(runJson);
 
-    assertThat(run("report", runJson.toString(), "--format", format)).doesNotContain("hunter2");
+    assertThat(run("report", runJson.toString(), "--format", format))
+        .doesNotContain("hunter2", "sshpass");
+    assertThat(runJson).hasContent(stored);
+  }
+
+  @Test
+  void theSummaryOfAStoredImportLacksItsInput() throws IOException {
+    assertThat(ResultStore.loadSummary(storedImport()).profile().text()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"logs", "diagnose"})
+  void otherLinesOfASessionAreNotQuoted(String command) throws IOException {
+    String session =
+        SESSION
+            + """
+            $ etcdctl --endpoints http://root:hunter2@10.0.0.1:2379 endpoint health
+            http://root:hunter2@10.0.0.1:2379 is unhealthy: failed to commit proposal: token=hunter2
+            $ kubectl logs --token hunter2 etcd-0
+            """;
+    String file = Files.writeString(directory.resolve("a.txt"), session + LOG + SESSION).toString();
+    Path page = directory.resolve("page.html");
+
+    String text = run(command, file, "--full", "--html", page.toString());
+
+    assertThat(List.of(text, run(command, file, "-o", "json"), Files.readString(page)))
+        .allSatisfy(shown -> assertThat(shown).doesNotContain("hunter2", "sshpass"));
+  }
+
+  @Test
+  void aDamagedRowIsNamedByItsLine() throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("a.txt"), "\n10.0.0.1:2379, 8e9e, 3.5.16, 25 MB, true, 2, hunter2\n");
+
+    CliRun run = CliRun.runBare("diagnose", file.toString()).endsWith(ExitCode.USAGE);
+
+    assertThat(run.err()).contains("a.txt, line 2").doesNotContain("hunter2");
   }
 
   @Test

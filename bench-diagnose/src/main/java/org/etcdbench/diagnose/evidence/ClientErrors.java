@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.etcdbench.core.observe.log.LogQuotes;
 import org.etcdbench.core.util.GoDuration;
 import org.etcdbench.diagnose.status.Observation;
 import org.etcdbench.diagnose.status.Observation.Failure;
@@ -109,7 +110,8 @@ final class ClientErrors {
     }
     assignToTarget();
     reasons.remove(address(endpoint));
-    return new HealthPass(endpoint, GoDuration.parseNs(took).map(Duration::ofNanos).orElse(null));
+    return new HealthPass(
+        withoutLogin(endpoint), GoDuration.parseNs(took).map(Duration::ofNanos).orElse(null));
   }
 
   /** A failed request, with the logged reason unless the error has one of its own. */
@@ -122,7 +124,10 @@ final class ClientErrors {
     String logged = reasons.get(address(endpoint));
     boolean vague = error.isEmpty() || error.contains(TIMEOUT);
     String reason = logged != null && vague ? logged : error.isEmpty() ? "unhealthy" : error;
-    return new Failure(endpoint, request, Ascii.truncate(reason, MAX_ERROR_CHARS, "..."));
+    return new Failure(
+        withoutLogin(endpoint),
+        request,
+        Ascii.truncate(LogQuotes.shareable(reason), MAX_ERROR_CHARS, "..."));
   }
 
   /** Health checks run at the same time, each with its own target. */
@@ -143,6 +148,11 @@ final class ClientErrors {
 
   /** The host and port of an endpoint or of a logged target. */
   static String address(String endpoint) {
-    return endpoint.substring(endpoint.lastIndexOf('/') + 1);
+    return endpoint.substring(Math.max(endpoint.lastIndexOf('/'), endpoint.lastIndexOf('@')) + 1);
+  }
+
+  /** etcdctl repeats an endpoint as it was typed, with any user and password. */
+  static String withoutLogin(String endpoint) {
+    return endpoint.replaceFirst("^(\\w++://)?+.*@", "$1");
   }
 }

@@ -54,9 +54,11 @@ record EtcdctlJson(Transcript transcript, ClientErrors errors) {
               node.path("took").asText(),
               node.path("error").asText()));
     } else if (node.path("HashKV").has("hash")) {
-      return List.of(hash(node.path("Endpoint").asText(), node.path("HashKV")));
+      return List.of(
+          hash(ClientErrors.withoutLogin(node.path("Endpoint").asText()), node.path("HashKV")));
     } else if (node.path("Status").has("dbSize")) {
-      return List.of(status(node.path("Endpoint").asText(), node.path("Status")));
+      return List.of(
+          status(ClientErrors.withoutLogin(node.path("Endpoint").asText()), node.path("Status")));
     } else if (isAlarmList(node)) {
       return alarms(node.path("alarms").valueStream().map(EtcdctlJson::alarm).toList());
     }

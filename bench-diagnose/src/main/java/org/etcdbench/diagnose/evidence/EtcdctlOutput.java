@@ -279,6 +279,7 @@ final class EtcdctlOutput implements EtcdctlTables.Receiver {
     if (sizes.size() == 2) {
       row.putAll(Map.of("db size", sizes.get(0), "in use", sizes.get(1)));
     }
+    row.computeIfPresent("endpoint", (name, text) -> ClientErrors.withoutLogin(text));
     UnaryOperator<String> cell = name -> row.getOrDefault(name, "");
     String endpoint = cell.apply("endpoint");
     if (names.contains("health")) {
@@ -344,8 +345,7 @@ final class EtcdctlOutput implements EtcdctlTables.Receiver {
   private static long whole(String name, UnaryOperator<String> cell) {
     String text = cell.apply(name);
     if (!text.matches("\\d{1,18}")) {
-      throw new IllegalArgumentException(
-          "the " + name + " must be a whole number, got: '" + text + "'");
+      throw new IllegalArgumentException("the " + name + " must be a whole number");
     }
     return Long.parseLong(text);
   }
@@ -353,7 +353,7 @@ final class EtcdctlOutput implements EtcdctlTables.Receiver {
   private static long bytes(String text) {
     Matcher size = SIZE.matcher(text);
     if (!size.matches()) {
-      throw new IllegalArgumentException("a size must be like 25 MB, got: '" + text + "'");
+      throw new IllegalArgumentException("a size must be like 25 MB");
     }
     int power =
         size.group(2).isEmpty() ? 0 : "KMGTPE".indexOf(size.group(2).toUpperCase(Locale.ROOT)) + 1;

@@ -10,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.access.Secrets;
 
 /**
  * A command in a transcript.
@@ -122,7 +123,8 @@ record Prompt(String command, String shellHost, boolean prompted) {
     for (String word : Splitter.on(' ').omitEmptyStrings().split(arguments)) {
       boolean value =
           command.contains("ssh ") ? previous.matches("-[ilopFJ]") : WITH_VALUE.contains(previous);
-      if (!word.startsWith("-") && !value) {
+      boolean secret = previous.startsWith("--") && Secrets.isSecret(previous);
+      if (!word.startsWith("-") && !value && !secret) {
         return Optional.of(word.replaceFirst("^(?:pods?/|[\\w.-]+@)", ""))
             // a variable or a pipe names nothing
             .filter(name -> name.matches("[\\w.-]{1,253}"));
