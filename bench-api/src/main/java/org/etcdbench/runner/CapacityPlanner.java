@@ -73,7 +73,10 @@ record CapacityPlanner(Experiment.Capacity asked) {
         new Planned(
             List.of(new Job(plan.source().name() + "-capacity", plan, planning.options().site())),
             expected(search),
-            planning.notice(most, LoadFootprint.of(most), notice -> notice.ofSearches(search)),
+            planning.notice(
+                most,
+                LoadFootprint.ofSearches(most, asked.effort().budget()),
+                notice -> notice.ofSearches(search)),
             warnings,
             // the user has stated the highest rate
             Excess.beyondStatedLoad(HeavyLoad.inTurn(most, List.of())),

@@ -34,6 +34,7 @@ import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.result.EtcdMetric;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.run.benchmark.LoadFootprint;
 import org.etcdbench.core.run.benchmark.WriteForecast;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.util.Median;
@@ -202,6 +203,7 @@ record ExistingMembers(
         facts,
         time,
         new LeftoverCheck(safety.removeLeftovers(), listener::progress),
-        advice);
+        advice,
+        LoadFootprint.of(job.writes()).writes().growthBytes());
   }
 }

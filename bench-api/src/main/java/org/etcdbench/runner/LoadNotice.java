@@ -19,9 +19,12 @@ import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.run.benchmark.LoadFootprint;
 import org.etcdbench.core.run.benchmark.WriteForecast;
+import org.etcdbench.core.run.guard.ScenarioWrites;
+import org.etcdbench.core.run.guard.WriteBound;
 import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.IterationLength;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.core.util.WindowMargins;
@@ -94,6 +97,8 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
         rates.size() == 1
             ? ""
             : " and, unless one fails, rise to " + Words.list(rates.subList(1, rates.size()));
+    boolean prefillsAgain =
+        plan.scenarios().stream().flatMap(WriteBound::changedSets).findAny().isPresent();
     return lines(
         idle
             + "trials start at "
@@ -103,7 +108,8 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
             + rise
             + "; no trial exceeds "
             + rates.get(rates.size() - 1)
-            + " requests/s",
+            + " requests/s"
+            + (prefillsAgain ? "; keys that a trial changes are prefilled again for the next" : ""),
         "after each search",
         stops());
   }
@@ -274,10 +280,19 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
                 + (peak.watchers() == 1 ? " watcher (" : " watchers (")
                 + Units.grouped(peak.eventsPerSec(), 0)
                 + " events/s)")
-        + (peak.leases() == 0 ? "" : ", " + Units.grouped(peak.leases(), 0) + " leases")
+        + leases()
         + (ExistingRanges.areRead(plan)
             ? ""
             : ", about " + Units.bytes((long) peak.bytesPerSec()) + "/s of data");
+  }
+
+  private String leases() {
+    double leases = footprint.peak().leases();
+    boolean assumed =
+        plan.scenarios().stream()
+            .anyMatch(
+                test -> test.operation() == Operation.GRANT && !ScenarioWrites.foreseen(test));
+    return leases == 0 ? "" : (assumed ? ", about " : ", ") + Units.grouped(leases, 0) + " leases";
   }
 
   private boolean hasCustomCode() {
@@ -290,18 +305,24 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
           + QuotaLimits.stopPct(cluster.safety().allowed())
           + "% of its quota";
     }
+    LoadFootprint.Writes most = footprint.writes();
+    if (most.raftEntries().isPresent()) {
+      return "Writes: at most "
+          + Units.grouped((double) most.raftEntries().getAsLong(), 0)
+          + " under /etcd-bench/, including prefill, leases and cleanup"
+          + (most.retriesConflicts() ? ", plus one for each update that conflicts" : "")
+          + (most.replacesLeases() ? ", plus two for each lease renewal that fails" : "")
+          + "; up to "
+          + Units.bytes(most.growthBytes().orElseThrow())
+          + " in each member's database";
+    }
     WriteForecast forecast = WriteForecast.of(plan);
-    String growth = Units.bytes(forecast.bytes()) + " in each member's database";
-    return footprint.raftEntries().isPresent()
-        ? "Writes: at most "
-            + Units.grouped((double) footprint.raftEntries().getAsLong(), 0)
-            + " under /etcd-bench/, including prefill, leases and cleanup; up to "
-            + growth
-        : "Writes: as many as the cluster accepts, under /etcd-bench/; estimated from an assumed rate: "
-            + Units.grouped(
-                new BigDecimal(forecast.writes()).round(new MathContext(2)).doubleValue(), 0)
-            + " writes and "
-            + growth;
+    return "Writes: as many as the cluster accepts, under /etcd-bench/; estimated from an assumed rate: "
+        + Units.grouped(
+            new BigDecimal(forecast.writes()).round(new MathContext(2)).doubleValue(), 0)
+        + " writes and "
+        + Units.bytes(forecast.bytes())
+        + " in each member's database";
   }
 
   private String limits() {

@@ -81,8 +81,16 @@ class LoadNoticeTest {
           operation: watch, watchers: 100, watch-keys: 20, rate: 10        | 1 connection, 100 watchers (50 events/s)
           operation: stm, load: 1/5, measurement: { total: 9 }             | Writes: as many as the cluster accepts
           operation: stm, load: 1/5, measurement: { total: 9 }, stm-locker: rpc | 2 connections, 5 leases
+          operation: keep-alive, ttl: 30s, load: 4/1500                    | plus two for each lease renewal that fails
+          operation: keep-alive, ttl: 30s, load: 40/40, measurement: { total: 1 } | 40 connections, 40 leases
+          operation: grant, ttl: 30s, load: 2/2, measurement: { iterations: 1, total: 5000 } | 2 connections, 5,002 leases
+          operation: grant, ttl: 30s, load: 2/2                            | 2 connections, about
+          operation: catch-up, load: 2/30                                  | 32 connections, 30 watchers
+          operation: expiry, ttl: 5s, conns: 1, rate: 10, key-space: 20    | 5 connections, 20 leases
+          api-servers: 1, rate: 10, mix: [{ operation: txn, share: 100, keys: a }]    | plus one for each update that conflicts
+          api-servers: 1, load: 1/5, measurement: { total: 9 }, mix: [{ operation: txn, share: 100, keys: a }] | Writes: as many as the cluster accepts
           """)
-  void announcesCompactionsSingleKeysRetriesAndLocks(String test, String expected) {
+  void announcesWhatAnOperationAddsToItsRequests(String test, String expected) {
     Plan plan = TestProfiles.plan("{ warmup: { iterations: 0 }, scenarios: [{ " + test + " }] }");
 
     assertThat(notice(plan, 3, false)).anyMatch(line -> line.contains(expected));
@@ -105,7 +113,7 @@ class LoadNoticeTest {
             "Load: 2 tests x 2 runs, 50 requests/s; about 53 s in total",
             "Peak: 1 connection, about 12.9 KiB/s of data",
             "Prefill: 4,000 keys, 1.0 MiB, at up to 1,000 keys/s and 1.0 MiB/s",
-            "Writes: at most 6,036 under /etcd-bench/, including prefill, leases and cleanup; up to 3.3 MiB in each member's database",
+            "Writes: at most 6,048 under /etcd-bench/, including prefill, leases and cleanup; up to 6.0 MiB in each member's database",
             "Cleanup: the keys are deleted after each run, at up to 5,000 keys/s",
             "Stops if the leader changes or the probe read is too slow: --stop-if 'p99>100ms'");
   }
@@ -140,10 +148,27 @@ class LoadNoticeTest {
   void includesReplacementsInTheAnnouncedWrites() {
     Plan plan = TestProfiles.gentle("quick", "runs=3");
     long ofFourRuns =
-        LoadFootprint.of(TestProfiles.gentle("quick", "runs=4")).raftEntries().orElseThrow();
+        LoadFootprint.of(TestProfiles.gentle("quick", "runs=4"))
+            .writes()
+            .raftEntries()
+            .orElseThrow();
 
     assertThat(String.join(" ", notice(plan, 3, false)).replace(",", ""))
         .contains("at most " + ofFourRuns);
+  }
+
+  @Test
+  void includesEachTrialsPrefillInTheWritesOfASearch() {
+    Plan plan =
+        TestProfiles.plan(
+            "{ runs: 1, scenarios: [{ operation: catch-up, key-space: 1000, rate: 5 }] }");
+
+    assertThat(
+            LoadFootprint.ofSearches(plan, Duration.ofMinutes(3))
+                .writes()
+                .raftEntries()
+                .orElseThrow())
+        .isGreaterThan(18 * 1000);
   }
 
   private static CapacityPlan search(

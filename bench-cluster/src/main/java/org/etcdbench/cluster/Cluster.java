@@ -70,6 +70,14 @@ public interface Cluster extends AutoCloseable {
     return Map.of();
   }
 
+  /**
+   * The size that the database file must not exceed, for each member whose free pages are to take
+   * the writes. It is set once, and replaces the limit from the quota.
+   */
+  default Map<String, Long> limitsWithFreePages() {
+    return Map.of();
+  }
+
   /** The exit reason of each member whose process has ended permanently. */
   Map<String, String> gone();
 

@@ -1,12 +1,14 @@
 package org.etcdbench.cluster;
 
 import java.util.Set;
+import org.etcdbench.core.result.MemberStatus;
 
 /** Limits on how much of an existing cluster's database quota a run may use. */
 public final class QuotaLimits {
   /**
-   * A run does not start if a database exceeds this percentage of its quota. By default a load also
-   * stops here, because deleting its keys frees no space.
+   * A run does not start if a database exceeds this percentage of its quota, unless the run fits
+   * into its {@linkplain #reusableBytes free pages}. By default a load also stops here, because
+   * deleting its keys frees no space.
    */
   public static final int START_PCT = 80;
 
@@ -36,6 +38,22 @@ public final class QuotaLimits {
   /** Returns a percentage of the quota, in bytes. */
   public static long shareBytes(long quotaBytes, int pct) {
     return quotaBytes / PERCENT * pct;
+  }
+
+  /**
+   * How much a run may write into the free pages of a database file. Half of them are left for
+   * other clients, and because a large value needs adjacent pages.
+   *
+   * @return 0 if the quota or the size in use is unknown, or the database is full
+   */
+  public static long reusableBytes(MemberStatus member) {
+    long quota = member.quota().orElse(0L);
+    long inUse = member.dbSizeInUseBytes();
+    // etcd compares the file's size with the quota, however many of its pages are free
+    if (inUse == 0 || member.dbSizeBytes() > shareBytes(quota, MAX_PCT)) {
+      return 0;
+    }
+    return Math.max(0, Math.min(member.freeBytes() / 2, shareBytes(quota, START_PCT) - inUse));
   }
 
   /**

@@ -61,13 +61,13 @@ public final class SafetyOptions {
   @Option(
       names = "--allow-compact",
       description =
-          "With --endpoints: if a run leaves a database full or above 80%% of its quota, compact the history of all keys. Also lets a profile with api-servers or compact-interval compact it during the run.")
+          "With --endpoints: if a database fills up or grows beyond 80%% of its quota during a run, compact the history of all keys. Also lets a profile with api-servers or compact-interval compact it during the run.")
   private boolean compact;
 
   @Option(
       names = "--allow-defrag",
       description =
-          "With --endpoints: if a run leaves a database full or above 80%% of its quota, defragment the members, the leader last.")
+          "With --endpoints: if a database fills up or grows beyond 80%% of its quota during a run, defragment the members, the leader last.")
   private boolean defrag;
 
   @Option(

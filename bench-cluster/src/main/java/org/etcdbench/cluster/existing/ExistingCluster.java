@@ -28,6 +28,7 @@ final class ExistingCluster extends ConnectedCluster implements AwaitsMembers, D
   private final KeyCleanup cleanup;
   private final SpaceReclaimer reclaimer;
   private final Map<String, Long> limitsWithoutQuota;
+  private final Map<String, Long> limitsWithFreePages;
   private Optional<RunLease> lease;
   private List<String> down = List.of();
   private boolean deletedEarly;
@@ -42,13 +43,15 @@ final class ExistingCluster extends ConnectedCluster implements AwaitsMembers, D
       Optional<RunLease> lease,
       KeyCleanup cleanup,
       SpaceReclaimer reclaimer,
-      Map<String, Long> limitsWithoutQuota) {
+      Map<String, Long> limitsWithoutQuota,
+      Map<String, Long> limitsWithFreePages) {
     super(endpoints, access, control, snapshots);
     this.settings = settings;
     this.lease = lease;
     this.cleanup = cleanup;
     this.reclaimer = reclaimer;
     this.limitsWithoutQuota = Map.copyOf(limitsWithoutQuota);
+    this.limitsWithFreePages = limitsWithFreePages;
   }
 
   @Override
@@ -59,6 +62,11 @@ final class ExistingCluster extends ConnectedCluster implements AwaitsMembers, D
   @Override
   public Map<String, Long> limitsWithoutQuota() {
     return limitsWithoutQuota;
+  }
+
+  @Override
+  public Map<String, Long> limitsWithFreePages() {
+    return limitsWithFreePages;
   }
 
   @Override

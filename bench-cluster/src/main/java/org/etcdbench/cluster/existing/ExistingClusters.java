@@ -8,8 +8,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.etcdbench.cluster.Allowance;
 import org.etcdbench.cluster.CaughtUp;
 import org.etcdbench.cluster.Cluster;
 import org.etcdbench.cluster.ClusterException;
@@ -53,11 +55,13 @@ public final class ExistingClusters implements ClusterProvider {
   private final @Nullable LeftoverCheck leftovers;
   private final GrowthAdvice growthAdvice;
   private final Map<String, Long> limitsWithoutQuota = new HashMap<>();
+  private final OptionalLong writeBytes;
+  private @Nullable PageReuse pageReuse;
   private boolean prefixClaimed;
 
   /** Creates a provider that does not check for keys left by other runs. */
   public ExistingClusters(ExistingSettings settings, Access access, MemberFacts facts, Time time) {
-    this(settings, access, facts, time, null, GrowthAdvice.GENERAL);
+    this(settings, access, facts, time, null, GrowthAdvice.GENERAL, OptionalLong.empty());
   }
 
   /**
@@ -66,6 +70,7 @@ public final class ExistingClusters implements ClusterProvider {
    * @param facts supplies details that etcd's API lacks
    * @param leftovers checks for other runs' keys before the first write; null to skip the check
    * @param growthAdvice for a run that writes too much
+   * @param writeBytes the most that all runs add to a database; empty if they have no bound
    */
   public ExistingClusters(
       ExistingSettings settings,
@@ -73,7 +78,9 @@ public final class ExistingClusters implements ClusterProvider {
       MemberFacts facts,
       Time time,
       @Nullable LeftoverCheck leftovers,
-      GrowthAdvice growthAdvice) {
+      GrowthAdvice growthAdvice,
+      OptionalLong writeBytes) {
+    this.writeBytes = writeBytes;
     this.growthAdvice = growthAdvice;
     this.settings = settings;
     this.access = access;
@@ -139,7 +146,7 @@ public final class ExistingClusters implements ClusterProvider {
       control.authenticate();
       control.keys().paceDeletions(true);
       Snapshots snapshots = new Snapshots(endpoints, access, time, facts, settings.hashUpToBytes());
-      requireFit(control, snapshots);
+      PageReuse reuse = requireFit(control, snapshots);
       RunPrefix prefix = new RunPrefix(settings.prefix());
       Optional<RunLease> lease =
           settings.readOnly() ? Optional.empty() : Optional.of(claim(control, prefix));
@@ -158,8 +165,10 @@ public final class ExistingClusters implements ClusterProvider {
                   endpoints, control.keys(), snapshots, facts, settings.allowed(), time),
               time,
               this::report),
-          new SpaceReclaimer(snapshots, facts, settings.urls(), access, time, settings.allowed()),
-          limitsWithoutQuota);
+          new SpaceReclaimer(
+              snapshots, facts, settings.urls(), access, time, settings.allowed(), reuse),
+          limitsWithoutQuota,
+          reuse.fileLimits());
     } finally {
       if (!fit) {
         control.close();
@@ -337,7 +346,7 @@ public final class ExistingClusters implements ClusterProvider {
     return access.user().isPresent() || unnamed().stream().anyMatch(Endpoint::secured);
   }
 
-  private void requireFit(GrpcControlPlane control, Snapshots snapshots)
+  private PageReuse requireFit(GrpcControlPlane control, Snapshots snapshots)
       throws ClusterException, InterruptedException {
     List<MemberStatus> statuses = requireAnswers(control);
     String diagnose =
@@ -358,8 +367,9 @@ public final class ExistingClusters implements ClusterProvider {
     Fitness fitness = Fitness.of(cluster, facts, settings.allowed(), time);
     // after the first run, the database size already includes part of the estimated growth
     long growthBytes = prefixClaimed ? 0 : settings.growthBytes();
+    PageReuse reuse = pageReuse(cluster);
     List<String> refusals =
-        new ArrayList<>(fitness.refusals(growthBytes, settings.version(), growthAdvice));
+        new ArrayList<>(fitness.refusals(growthBytes, settings.version(), growthAdvice, reuse));
     if (!fitness.down().isEmpty()) {
       refusals.addAll(new DownAdvice(listedIn(cluster), statuses, secured()).about(fitness.down()));
     } else if (fitness.alarms().isPresent()) {
@@ -374,6 +384,16 @@ public final class ExistingClusters implements ClusterProvider {
                     member.name(), QuotaLimits.limitWithoutQuota(member.dbSizeBytes())));
     require(Patience.ask(time, this::unhealthy, List::isEmpty), diagnose);
     require(CaughtUp.awaitAll(control, time).stream().toList(), diagnose);
+    if (pageReuse == null) {
+      pageReuse = reuse;
+      reuse.notice().ifPresent(this::report);
+    }
+    return reuse;
+  }
+
+  private PageReuse pageReuse(ClusterSnapshot cluster) {
+    long growthBytes = settings.allowed().contains(Allowance.GROWTH) ? 0 : settings.growthBytes();
+    return pageReuse != null ? pageReuse : PageReuse.of(cluster, growthBytes, writeBytes);
   }
 
   private static List<ListedMember> listedIn(ClusterSnapshot cluster) {

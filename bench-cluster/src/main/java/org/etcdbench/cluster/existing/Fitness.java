@@ -57,7 +57,8 @@ public final class Fitness {
    * @param growthBytes the minimum expected database growth; 0 if unknown
    * @param wanted the required etcd version
    */
-  List<String> refusals(long growthBytes, VersionPrefix wanted, GrowthAdvice advice) {
+  List<String> refusals(
+      long growthBytes, VersionPrefix wanted, GrowthAdvice advice, PageReuse reuse) {
     List<String> refusals = new ArrayList<>();
     alarms().ifPresent(refusals::add);
     refusals.addAll(missingAmong(listed()));
@@ -67,7 +68,7 @@ public final class Fitness {
         .or(this::versions)
         .ifPresent(refusals::add);
     refusals.addAll(
-        new SpaceRefusals(cluster, advice)
+        new SpaceRefusals(cluster, advice, reuse)
             .of(allowed.contains(Allowance.GROWTH) ? 0 : growthBytes));
     return refusals;
   }
@@ -264,17 +265,10 @@ public final class Fitness {
   }
 
   /** Whether the database is known to exceed this percentage of its quota. */
-  static boolean fullerThan(MemberStatus member, int pct) {
+  public static boolean fullerThan(MemberStatus member, int pct) {
     return member
         .quota()
         .filter(quota -> member.dbSizeBytes() > QuotaLimits.shareBytes(quota, pct))
         .isPresent();
-  }
-
-  /** Returns an error message if the member's database is known to be too full. */
-  public static Optional<String> full(MemberStatus member) {
-    return fullerThan(member, QuotaLimits.START_PCT)
-        ? Optional.of(SpaceRefusals.full(List.of(member)))
-        : Optional.empty();
   }
 }

@@ -47,6 +47,7 @@ final class SpaceReclaimer {
   private final Access access;
   private final Time time;
   private final Set<Allowance> allowed;
+  private final PageReuse reuse;
   private final List<String> sentences = new ArrayList<>();
 
   SpaceReclaimer(
@@ -55,13 +56,15 @@ final class SpaceReclaimer {
       List<URI> urls,
       Access access,
       Time time,
-      Set<Allowance> allowed) {
+      Set<Allowance> allowed,
+      PageReuse reuse) {
     this.snapshots = snapshots;
     this.facts = facts;
     this.urls = urls;
     this.access = access;
     this.time = time;
     this.allowed = allowed;
+    this.reuse = reuse;
   }
 
   /** Drops the history of all keys before a revision. */
@@ -99,9 +102,10 @@ final class SpaceReclaimer {
     return cluster.raised().stream().filter(ActiveAlarm::noSpace).toList();
   }
 
-  private static Optional<String> fullest(ClusterSnapshot cluster, int pct) {
+  /** A file that took the writes in its free pages is as the run found it. */
+  private Optional<String> fullest(ClusterSnapshot cluster, int pct) {
     return cluster.members().stream()
-        .filter(member -> Fitness.fullerThan(member, pct))
+        .filter(member -> Fitness.fullerThan(member, pct) && !reuse.covers(member))
         .max((a, b) -> Long.compare(a.dbSizeBytes(), b.dbSizeBytes()))
         .map(SpaceReclaimer::size);
   }

@@ -15,16 +15,16 @@ import org.etcdbench.core.util.Units;
 import org.etcdbench.core.util.Words;
 
 /** Explains why the databases of an existing cluster have no room for a run. */
-record SpaceRefusals(ClusterSnapshot cluster, GrowthAdvice advice) {
+record SpaceRefusals(ClusterSnapshot cluster, GrowthAdvice advice, PageReuse reuse) {
   /** Returns the reasons; empty if the databases may grow by this many bytes. */
   List<String> of(long growthBytes) {
     List<MemberStatus> full =
         cluster.answered().stream()
             .filter(member -> Fitness.fullerThan(member, QuotaLimits.START_PCT))
+            .filter(member -> !reuse.covers(member))
             .toList();
     if (!full.isEmpty()) {
-      // a smaller run would be refused too
-      return List.of(full(full));
+      return List.of(full(full) + remedy(full));
     }
     List<MemberStatus> tight = limited().stream().filter(one -> growthBytes > room(one)).toList();
     List<MemberStatus> known = tight.stream().filter(one -> one.quota().isPresent()).toList();
@@ -39,18 +39,36 @@ record SpaceRefusals(ClusterSnapshot cluster, GrowthAdvice advice) {
     return refusals;
   }
 
-  /** Describes databases that are too full for any run. */
-  static String full(List<MemberStatus> members) {
+  private static String full(List<MemberStatus> members) {
     boolean one = members.size() == 1;
     return (one ? "the database of " : "the databases of ")
         + names(members)
         + (one ? " is " : " are ")
         + range(members, MemberStatus::dbSizeBytes)
         + ", more than "
-        + share(members)
-        + (one
-            ? "; compact and defragment it, or raise its quota"
-            : "; compact and defragment them, or raise their quota");
+        + share(members);
+  }
+
+  private String remedy(List<MemberStatus> full) {
+    boolean one = full.size() == 1;
+    long reusable = full.stream().mapToLong(QuotaLimits::reusableBytes).min().orElseThrow();
+    String defragment = one ? "defragment it" : "defragment them";
+    if (reusable == 0) {
+      return "; compact and "
+          + defragment
+          + (one ? ", or raise its quota" : ", or raise their quota");
+    }
+    if (full.stream().anyMatch(reuse::outgrew)) {
+      return ", and grew although pages are free; " + defragment;
+    }
+    return "; a run may write "
+        + Units.bytes(reusable)
+        + " into the free pages, but "
+        + (reuse.writeBytes().isPresent()
+            ? "this one may write " + Units.bytes(reuse.writeBytes().getAsLong()) + "; write less"
+            : "the writes of this one have no bound; set a rate or a number of requests")
+        + ", or "
+        + defragment;
   }
 
   private String tooSmall(List<MemberStatus> members, long growthBytes) {
@@ -92,6 +110,7 @@ record SpaceRefusals(ClusterSnapshot cluster, GrowthAdvice advice) {
   private List<MemberStatus> limited() {
     return cluster.answered().stream()
         .filter(member -> member.quota().isPresent() || cluster.members().contains(member))
+        .filter(member -> !reuse.covers(member))
         .toList();
   }
 

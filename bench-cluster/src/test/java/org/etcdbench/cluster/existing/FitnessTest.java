@@ -31,6 +31,8 @@ class FitnessTest {
 
   private final PeerConnectivity views = new PeerConnectivity();
 
+  private static final PageReuse NO_REUSE = new PageReuse(OptionalLong.empty(), Map.of());
+
   private static MemberStatus member(String name, String version, long mib, long quotaMib) {
     MemberStatus status =
         ResultParts.member(name, "http://" + name + ":2379", "id-" + name)
@@ -59,7 +61,7 @@ class FitnessTest {
     Set<Allowance> all = EnumSet.noneOf(Allowance.class);
     all.addAll(List.of(allowed));
     return new Fitness(cluster, views, all)
-        .refusals(10 * MIB, VersionPrefix.ANY, GrowthAdvice.GENERAL);
+        .refusals(10 * MIB, VersionPrefix.ANY, GrowthAdvice.GENERAL, NO_REUSE);
   }
 
   private static ClusterSnapshot withoutM2() {
@@ -171,13 +173,14 @@ class FitnessTest {
             List.of(entry("m1"), entry("m2"), entry("m3")));
     Fitness fitness = new Fitness(cluster, views, EnumSet.of(Allowance.MIXED_VERSIONS));
 
-    assertThat(fitness.refusals(0, VersionPrefix.parse("3.5"), GrowthAdvice.GENERAL))
+    assertThat(fitness.refusals(0, VersionPrefix.parse("3.5"), GrowthAdvice.GENERAL, NO_REUSE))
         .containsExactly(
             "the profile requires etcd 3.5, but m2 runs 3.4.30; change or remove etcd.version");
-    assertThat(fitness.refusals(0, VersionPrefix.parse("3.5.9"), GrowthAdvice.GENERAL))
+    assertThat(fitness.refusals(0, VersionPrefix.parse("3.5.9"), GrowthAdvice.GENERAL, NO_REUSE))
         .containsExactly(
             "the profile requires etcd 3.5.9, but m1 runs 3.5.16, m2 runs 3.4.30; change or remove etcd.version");
-    assertThat(fitness.refusals(0, VersionPrefix.parse("3"), GrowthAdvice.GENERAL)).isEmpty();
+    assertThat(fitness.refusals(0, VersionPrefix.parse("3"), GrowthAdvice.GENERAL, NO_REUSE))
+        .isEmpty();
   }
 
   @Test
@@ -263,7 +266,7 @@ class FitnessTest {
   void givesOneRefusalAndTheLeastRoomIfSeveralMembersLackRoom() {
     Fitness fitness = new Fitness(ofSizes(100, 70, 1, 75), views, Set.of());
 
-    assertThat(fitness.refusals(30 * MIB, VersionPrefix.ANY, room -> room / MIB + " MiB"))
+    assertThat(fitness.refusals(30 * MIB, VersionPrefix.ANY, room -> room / MIB + " MiB", NO_REUSE))
         .singleElement()
         .asString()
         .contains("m1 and m3 can grow by only 5.0 MiB to 10.0 MiB", "; 5 MiB, ");

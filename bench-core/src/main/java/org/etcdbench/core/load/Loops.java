@@ -258,13 +258,22 @@ public final class Loops {
             numbers,
             marking(connections),
             clients,
-            wholeLoads
-                ? Window.ofWholeLoad(clients, length)
-                : new Window(clients, length, settling),
+            window(clients, length),
             limits),
         limits,
         LoadWatch.NONE,
         Optional.empty());
+  }
+
+  private Window window(int clients, IterationLength length) {
+    if (wholeLoads) {
+      return Window.ofWholeLoad(clients, length);
+    }
+    // only the keys on an existing cluster have a prefix
+    boolean announced = workload.writes() && !workload.keys().prefix().isEmpty();
+    return announced && length instanceof IterationLength.Requests counted
+        ? Window.ofAnnounced(clients, counted)
+        : new Window(clients, length, settling);
   }
 
   private List<Connection> marking(List<Connection> connections) {

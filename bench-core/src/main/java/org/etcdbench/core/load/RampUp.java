@@ -43,6 +43,10 @@ final class RampUp {
     }
   }
 
+  void end() {
+    over = true;
+  }
+
   boolean over() {
     return over;
   }

@@ -33,12 +33,14 @@ final class Window {
   private final int clients;
   private final IterationLength length;
   private final boolean wholeLoad;
+  private final boolean limitsLeadIn;
 
   /** Zero for a counted window. */
   private final long durationNs;
 
   private final long marginNs;
   private final RampUp rampUp;
+  private final AtomicLong leadIn = new AtomicLong();
   private final AtomicLong admitted = new AtomicLong();
   private final AtomicLong completed = new AtomicLong();
   private final Wait opening = new Wait();
@@ -57,15 +59,21 @@ final class Window {
    *     zero for other members
    */
   Window(int clients, IterationLength length, Duration settling) {
-    this(clients, length, settling, length.exact());
+    this(clients, length, settling, length.exact(), false);
   }
 
-  private Window(int clients, IterationLength length, Duration settling, boolean wholeLoad) {
+  private Window(
+      int clients,
+      IterationLength length,
+      Duration settling,
+      boolean wholeLoad,
+      boolean limitsLeadIn) {
     Duration duration =
         length instanceof IterationLength.Time timed ? timed.duration() : Duration.ZERO;
     this.clients = clients;
     this.length = length;
     this.wholeLoad = wholeLoad;
+    this.limitsLeadIn = limitsLeadIn;
     this.durationNs = duration.toNanos();
     this.marginNs = WindowMargins.time(duration).toNanos();
     this.rampUp = new RampUp(clients, duration.isZero() ? Duration.ZERO : settling);
@@ -73,7 +81,15 @@ final class Window {
 
   /** A window that opens with the first request, and after which no request is sent. */
   static Window ofWholeLoad(int clients, IterationLength length) {
-    return new Window(clients, length, Duration.ZERO, true);
+    return new Window(clients, length, Duration.ZERO, true, false);
+  }
+
+  /**
+   * A counted window whose requests were announced. It opens without a client that begins late,
+   * once the others have sent all requests of the lead-in.
+   */
+  static Window ofAnnounced(int clients, IterationLength.Requests length) {
+    return new Window(clients, length, Duration.ZERO, length.exact(), true);
   }
 
   /** One client's progress through the stages. Used by one thread at a time. */
@@ -117,7 +133,7 @@ final class Window {
   /** Returns the stage of a client's next request. Call once before each request. */
   Stage admit(Progress client, long startNs) {
     if (stage == Stage.LEAD_IN) {
-      if (!opens(client, startNs)) {
+      if (!opens(client, startNs) && !usedUpLeadIn()) {
         return Stage.LEAD_IN;
       }
       open(startNs);
@@ -150,6 +166,14 @@ final class Window {
       opening.arrive(client);
     }
     return rampUp.over() && opening.isOver(startNs - startedNs);
+  }
+
+  private boolean usedUpLeadIn() {
+    if (!limitsLeadIn || leadIn.incrementAndGet() <= WindowMargins.leadInRequests(clients)) {
+      return false;
+    }
+    rampUp.end();
+    return true;
   }
 
   private boolean isFull(Progress client, long startNs) {

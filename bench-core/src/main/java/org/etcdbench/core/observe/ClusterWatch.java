@@ -42,19 +42,19 @@ public final class ClusterWatch implements AutoCloseable {
   private String leader = "";
 
   private ClusterWatch(
-      Cluster cluster, Time time, Map<String, Long> stopAtBytes, Set<Trouble.Kind> ignored) {
+      Cluster cluster, Time time, Map<String, SizeLimit> limits, Set<Trouble.Kind> ignored) {
     this.ignored = Set.copyOf(ignored);
     this.cluster = cluster;
     this.time = time;
-    this.space = new SpaceWatch(stopAtBytes);
+    this.space = new SpaceWatch(limits);
     this.thread = new Thread(this::run, "cluster-watch");
     thread.setDaemon(true);
   }
 
   /** Starts polling, ignoring the given kinds of trouble. */
   public static ClusterWatch start(
-      Cluster cluster, Time time, Map<String, Long> stopAtBytes, Set<Trouble.Kind> ignored) {
-    ClusterWatch watch = new ClusterWatch(cluster, time, stopAtBytes, ignored);
+      Cluster cluster, Time time, Map<String, SizeLimit> limits, Set<Trouble.Kind> ignored) {
+    ClusterWatch watch = new ClusterWatch(cluster, time, limits, ignored);
     watch.thread.start();
     return watch;
   }

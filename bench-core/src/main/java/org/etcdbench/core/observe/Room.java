@@ -7,15 +7,18 @@ import org.etcdbench.core.util.Units;
  * The last observed headroom of the database that is closest to its quota.
  *
  * @param sizeBytes the database size, excluding recent writes not yet committed to disk
- * @param stopAtBytes the size at which the load must stop
  * @param askedNs the monotonic time of the status request
  * @param askedAt the wall-clock time of the status request
  */
-public record Room(String member, long sizeBytes, long stopAtBytes, long askedNs, Instant askedAt) {
+public record Room(String member, long sizeBytes, SizeLimit limit, long askedNs, Instant askedAt) {
 
-  /** The remaining headroom; 0 if the limit is already reached. */
+  boolean reachedLimit() {
+    return sizeBytes >= limit.stopAtBytes();
+  }
+
+  /** The room for writes that the size does not show yet. */
   public long freeBytes() {
-    return Math.max(0, stopAtBytes - sizeBytes);
+    return limit.freeBytes(sizeBytes);
   }
 
   /** Describes the observed size and the limit, as the start of a sentence. */
@@ -26,8 +29,12 @@ public record Room(String member, long sizeBytes, long stopAtBytes, long askedNs
         + Units.bytes(sizeBytes)
         + " at "
         + askedAt
-        + "; the load stops at "
-        + Units.bytes(stopAtBytes)
+        + "; the load stops "
+        + (limit.reliesOnFreePages()
+            ? "if the file grows beyond "
+                + Units.bytes(limit.stopAtBytes())
+                + " instead of using its free pages,"
+            : "at " + Units.bytes(limit.stopAtBytes()))
         + " to stay below the quota";
   }
 }

@@ -12,10 +12,10 @@ import org.etcdbench.core.util.Units;
 
 /** Detects alarms and nearly exhausted quotas from member statuses. */
 final class SpaceWatch {
-  private final Map<String, Long> stopAtBytes;
+  private final Map<String, SizeLimit> limits;
 
-  SpaceWatch(Map<String, Long> stopAtBytes) {
-    this.stopAtBytes = Map.copyOf(stopAtBytes);
+  SpaceWatch(Map<String, SizeLimit> limits) {
+    this.limits = Map.copyOf(limits);
   }
 
   /** Returns the first alarm or quota problem, if any. */
@@ -54,12 +54,12 @@ final class SpaceWatch {
 
   private Optional<Trouble> nearQuota(MemberStatus status, Instant now) {
     return room(status, 0, now)
-        .filter(room -> room.freeBytes() == 0)
+        .filter(Room::reachedLimit)
         .map(room -> new Trouble(Trouble.Kind.QUOTA_NEAR, room.describe()));
   }
 
   private Optional<Room> room(MemberStatus status, long askedNs, Instant askedAt) {
-    Long limit = stopAtBytes.get(status.name());
+    SizeLimit limit = limits.get(status.name());
     return limit == null || !status.answered()
         ? Optional.empty()
         : Optional.of(new Room(status.name(), status.dbSizeBytes(), limit, askedNs, askedAt));

@@ -19,6 +19,7 @@ import org.etcdbench.core.load.Window.Progress;
 import org.etcdbench.core.load.Window.Stage;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.time.ManualTime;
+import org.etcdbench.core.util.WindowMargins;
 import org.junit.jupiter.api.Test;
 
 class WindowTest {
@@ -50,6 +51,19 @@ class WindowTest {
               return window.admit(clients.get((int) (i % 2)), START_NS + 2 * i * MS);
             })
         .toList();
+  }
+
+  @Test
+  void aClientThatBeginsLateAddsNoRequestsToAnAnnouncedLoad() {
+    Window window = Window.ofAnnounced(2, new IterationLength.Requests(3, false));
+    window.loadStarts(START_NS);
+    int sent = 0;
+
+    while (sent < 100 && window.admit(clients.get(0), START_NS + sent * MS) != ENDED) {
+      window.complete(START_NS + ++sent * MS);
+    }
+
+    assertThat(sent).isEqualTo(3 + WindowMargins.unmeasuredRequests(2));
   }
 
   @Test

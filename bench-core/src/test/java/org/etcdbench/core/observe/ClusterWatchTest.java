@@ -17,7 +17,7 @@ class ClusterWatchTest {
   private final SimulatedTime time = new SimulatedTime();
   private final FakeCluster cluster = new FakeCluster(3);
   private final ClusterWatch watch =
-      ClusterWatch.start(cluster, time, Map.of("m2", 950 * MIB), Set.of());
+      ClusterWatch.start(cluster, time, Map.of("m2", SizeLimit.at(950 * MIB)), Set.of());
 
   @AfterEach
   void endsWithTheRun() {
@@ -227,7 +227,7 @@ class ClusterWatchTest {
             new Room(
                 "m2",
                 950 * MIB - 1,
-                950 * MIB,
+                SizeLimit.at(950 * MIB),
                 time.nanoTime(),
                 Instant.parse("2026-01-31T12:00:00Z")));
   }

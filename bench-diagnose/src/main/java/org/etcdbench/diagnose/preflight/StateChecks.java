@@ -229,13 +229,23 @@ record StateChecks(ClusterStatusSample sample) {
   }
 
   static Check quota(MemberStatus member) {
+    boolean large = Fitness.fullerThan(member, QuotaLimits.START_PCT);
+    long reusable = large ? QuotaLimits.reusableBytes(member) : 0;
     Function<Long, String> use =
         quota ->
             Units.bytes(member.dbSizeBytes())
                 + " of "
                 + Units.bytes(quota)
-                + String.format(Locale.ROOT, " (%.0f%%)", PERCENT * member.dbSizeBytes() / quota);
-    Verdict known = Fitness.full(member).isPresent() ? Verdict.FAIL : Verdict.PASS;
+                + String.format(Locale.ROOT, " (%.0f%%)", PERCENT * member.dbSizeBytes() / quota)
+                + (reusable == 0
+                    ? ""
+                    : ", with "
+                        + Units.bytes(member.dbSizeInUseBytes())
+                        + " in use; only a run that writes at most "
+                        + Units.bytes(reusable)
+                        + " can start");
+    Verdict ifLarge = reusable > 0 ? Verdict.WARN : Verdict.FAIL;
+    Verdict known = large ? ifLarge : Verdict.PASS;
     return new Check(
         Topic.QUOTA,
         member.name(),

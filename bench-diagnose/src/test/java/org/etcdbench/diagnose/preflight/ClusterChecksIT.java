@@ -202,7 +202,7 @@ class ClusterChecksIT {
     try (LocalClusters clusters = clusters("3.4", "--quota-backend-bytes=" + 16 * MIB);
         Cluster cluster = clusters.open(1, "full");
         RawEtcd raw = new RawEtcd(cluster.endpoints().get(0))) {
-      for (int n = 0; cluster.control().statuses().get(0).dbSizeBytes() <= 13 * MIB; n++) {
+      for (int n = 0; cluster.control().statuses().get(0).dbSizeInUseBytes() <= 13 * MIB; n++) {
         byte[] key = ("their" + n).getBytes(StandardCharsets.US_ASCII);
         cluster.control().prefill(1, i -> key, i -> new byte[100_000]);
       }

@@ -244,9 +244,23 @@ class StateChecksTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, PASS", "800, PASS", "801, FAIL"})
-  void holdsADatabaseToTheShareOfItsQuotaAtWhichARunRefuses(long size, Verdict expected) {
-    Check check = StateChecks.quota(member(M1, "id-m1", "3.5.16", size).withQuota(1000));
+  @CsvSource({
+    "1, 1, PASS",
+    "800, 800, PASS",
+    "801, 801, FAIL",
+    "820, 13, WARN",
+    "820, 0, FAIL",
+    "951, 13, FAIL"
+  })
+  void holdsADatabaseToTheShareOfItsQuotaAtWhichARunRefuses(
+      long size, long inUse, Verdict expected) {
+    Check check =
+        StateChecks.quota(
+            ResultParts.member("m1", "", "id-m1")
+                .with(MemberStatus::dbSizeBytes, size)
+                .with(MemberStatus::dbSizeInUseBytes, inUse)
+                .build()
+                .withQuota(1000));
 
     assertThat(check.verdict()).isEqualTo(expected);
     assertThat(check.limit()).isEqualTo("database <= 80% of quota");

@@ -31,8 +31,13 @@ public final class WindowMargins {
     return window.dividedBy(WINDOW_PARTS);
   }
 
+  /** The most requests that are sent before a counted window. */
+  public static long leadInRequests(int clients) {
+    return (long) RAMP_UP_ROUNDS * clients + requests(clients);
+  }
+
   /** The most requests that are sent before and after a counted window. */
   public static long unmeasuredRequests(int clients) {
-    return (long) RAMP_UP_ROUNDS * clients + 2 * requests(clients);
+    return leadInRequests(clients) + requests(clients);
   }
 }

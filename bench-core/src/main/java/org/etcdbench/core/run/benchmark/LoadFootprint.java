@@ -8,6 +8,8 @@ import java.util.stream.Stream;
 import org.etcdbench.cluster.PrefixKeys;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.run.guard.ScenarioWrites;
+import org.etcdbench.core.run.guard.WriteBound;
+import org.etcdbench.core.run.guard.WriteBound.Restarts;
 import org.etcdbench.core.run.load.LoadFiles;
 import org.etcdbench.core.run.prefill.PrefillPace;
 import org.etcdbench.core.scenario.ApiServers;
@@ -15,7 +17,6 @@ import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.scenario.Stm;
 import org.etcdbench.core.scenario.Watching;
 import org.etcdbench.core.util.Units;
 
@@ -24,17 +25,42 @@ import org.etcdbench.core.util.Units;
  *
  * @param peak the highest load at any one time
  * @param prefill the initial writes of all runs
- * @param raftEntries the total for the plan; empty if a timed closed load or retries make it
- *     unbounded
+ * @param writes the totals for the plan
  * @param duration the expected time, including the paced prefill and cleanup
  */
-public record LoadFootprint(Peak peak, Setup prefill, OptionalLong raftEntries, Duration duration) {
+public record LoadFootprint(Peak peak, Setup prefill, Writes writes, Duration duration) {
 
-  /** Raft entries for logins, alarm lists, the permission check and the run's lease. */
-  private static final int ENTRIES_PER_RUN = 100;
-
-  /** Raft entries for renewing the run's lease and tokens. */
+  /** Raft entries for renewing tokens. */
   private static final double ENTRIES_PER_SEC = 0.2;
+
+  /** A trial of a search lasts 10 s, or is followed by a recovery that takes the rest. */
+  private static final Duration SHORTEST_TRIAL = Duration.ofSeconds(10);
+
+  /** An observation pauses for at least this long before it connects again. */
+  private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(10);
+
+  /** An observation looks at the clock five times a second, and then ends its loads in turn. */
+  private static final Duration OBSERVATION_OVERRUN = Duration.ofSeconds(1);
+
+  /** etcd looks for expired leases twice a second, and revokes at most this many per second. */
+  private static final int EXPIRIES_PER_SEC = 1_000;
+
+  /** Covers the wait for etcd's next look, and the revocation. */
+  private static final int EXPIRY_DELAY_SECONDS = 2;
+
+  /**
+   * Upper bounds on the writes.
+   *
+   * @param raftEntries empty if custom code, a timed closed load or retries make them unbounded
+   * @param growthBytes of each member's database; empty with custom code or a timed closed load
+   * @param retriesConflicts whether each conflict adds a raft entry to the bound
+   * @param replacesLeases whether each failed renewal adds a lease to the bound
+   */
+  public record Writes(
+      OptionalLong raftEntries,
+      OptionalLong growthBytes,
+      boolean retriesConflicts,
+      boolean replacesLeases) {}
 
   /**
    * Load at one time. Rates of closed loads are estimates.
@@ -77,15 +103,31 @@ public record LoadFootprint(Peak peak, Setup prefill, OptionalLong raftEntries, 
 
   /** Computes the footprint of tests that run sequentially. */
   public static LoadFootprint of(Plan plan) {
-    return of(plan, Math::max, Estimate.onExistingCluster(plan));
+    return of(plan, Math::max, Estimate.onExistingCluster(plan), Restarts.NONE);
+  }
+
+  /** Computes the footprint of capacity searches, whose trials take at most this long in total. */
+  public static LoadFootprint ofSearches(Plan plan, Duration trials) {
+    // the idle cluster is measured first, and again after each overload
+    long restarts = 2 * (trials.dividedBy(SHORTEST_TRIAL) + 1);
+    return of(
+        plan,
+        Math::max,
+        Estimate.onExistingCluster(plan),
+        new Restarts(restarts, restarts, Duration.ZERO));
   }
 
   /** Computes the footprint of tests that run concurrently for the given time. */
   public static LoadFootprint concurrent(Plan plan, Duration length) {
-    return of(plan, Double::sum, length.plus(Estimate.ofGeneratorWarmup(plan)));
+    return of(
+        plan,
+        Double::sum,
+        length.plus(Estimate.ofGeneratorWarmup(plan)),
+        new Restarts(length.dividedBy(SHORTEST_PAUSE), 0, OBSERVATION_OVERRUN));
   }
 
-  private static LoadFootprint of(Plan plan, DoubleBinaryOperator peaks, Duration loads) {
+  private static LoadFootprint of(
+      Plan plan, DoubleBinaryOperator peaks, Duration loads, Restarts restarts) {
     List<Scenario> tests = plan.scenarios();
     Duration duration =
         tests.stream()
@@ -93,26 +135,34 @@ public record LoadFootprint(Peak peak, Setup prefill, OptionalLong raftEntries, 
             .reduce(Duration.ZERO, Duration::plus)
             .multipliedBy(plan.runs())
             .plus(loads);
-    boolean bounded =
-        tests.stream()
-            .allMatch(test -> !test.writes() || (ScenarioWrites.foreseen(test) && !retries(test)));
-    double entries =
-        plan.runs()
-                * tests.stream()
-                    .mapToDouble(
-                        test ->
-                            ScenarioWrites.raftEntries(test, plan.iterationLimit())
-                                + ENTRIES_PER_RUN)
-                    .sum()
-            + (ENTRIES_PER_SEC + compactionsPerSec(tests)) * duration.toSeconds();
+    List<WriteBound> bounds =
+        tests.stream().map(test -> new WriteBound(plan, test, restarts)).toList();
     return new LoadFootprint(
-        tests.stream()
+        bounds.stream()
             .map(LoadFootprint::peak)
             .reduce((one, other) -> one.merge(other, peaks))
             .orElseThrow(),
         setup(plan),
-        bounded ? OptionalLong.of(Math.round(entries)) : OptionalLong.empty(),
+        writes(plan, bounds, duration),
         duration);
+  }
+
+  private static Writes writes(Plan plan, List<WriteBound> bounds, Duration duration) {
+    double entries =
+        plan.runs() * bounds.stream().mapToDouble(WriteBound::raftEntries).sum()
+            + (ENTRIES_PER_SEC + compactionsPerSec(plan.scenarios())) * (duration.toSeconds() + 1);
+    double bytes =
+        plan.runs() * bounds.stream().mapToDouble(WriteBound::growthBytes).sum()
+            + bounds.stream().mapToDouble(WriteBound::copiedBytes).max().orElseThrow();
+    return new Writes(
+        bounds.stream().allMatch(WriteBound::limitsEntries)
+            ? OptionalLong.of(Math.round(entries))
+            : OptionalLong.empty(),
+        bounds.stream().allMatch(WriteBound::limitsGrowth)
+            ? OptionalLong.of(Math.round(bytes))
+            : OptionalLong.empty(),
+        bounds.stream().anyMatch(WriteBound::retriesConflicts),
+        bounds.stream().anyMatch(WriteBound::replacesLeases));
   }
 
   private static double compactionsPerSec(List<Scenario> tests) {
@@ -121,11 +171,6 @@ public record LoadFootprint(Peak peak, Setup prefill, OptionalLong raftEntries, 
         .mapToDouble(compaction -> Units.MS_PER_S / compaction.interval().toMillis())
         .max()
         .orElse(0);
-  }
-
-  /** A commit that fails is a raft entry too. */
-  private static boolean retries(Scenario test) {
-    return test.stm().filter(Stm::mayConflict).isPresent() && test.clients().orElse(2) > 1;
   }
 
   private static Duration setupTime(Scenario test) {
@@ -161,7 +206,8 @@ public record LoadFootprint(Peak peak, Setup prefill, OptionalLong raftEntries, 
     return data.keySizeBytes() + data.meanValueBytes();
   }
 
-  private static Peak peak(Scenario test) {
+  private static Peak peak(WriteBound bound) {
+    Scenario test = bound.test();
     double fanOut = test.eventsPerWrite();
     double copies = fanOut * (test.watched().filter(Watching::prevKv).isPresent() ? 2 : 1);
     double events = 0;
@@ -171,15 +217,18 @@ public record LoadFootprint(Peak peak, Setup prefill, OptionalLong raftEntries, 
           kind.load() instanceof OpenLoad ? perSec(kind) : perSec(test) / test.kinds().size();
       boolean event = kind.operation().makesEvent() || kind.operation().usesUpKeys();
       events += event ? perSec * fanOut : 0;
+      events += kind.operation().catchesUp() ? perSec * kind.data().keySpace() : 0;
       bytes += perSec * (bytesPerRequest(kind) + (event ? copies * pairBytes(kind.data()) : 0));
     }
+    // each catch-up has a connection and a watcher of its own
+    double catchingUp = test.operation().catchesUp() ? inFlight(test) : 0;
     return new Peak(
         test.load() instanceof OpenLoad open ? open.peakPerSec() : 0,
         test.clients().orElse(0),
-        LoadFiles.connections(test),
-        Math.max(test.watchers(), test.apiServers().map(ApiServers::count).orElse(0)),
+        LoadFiles.connections(test) + catchingUp,
+        Math.max(test.watchers(), test.apiServers().map(ApiServers::count).orElse(0)) + catchingUp,
         events,
-        leases(test),
+        leases(bound),
         bytes);
   }
 
@@ -197,23 +246,47 @@ public record LoadFootprint(Peak peak, Setup prefill, OptionalLong raftEntries, 
         * (operation.coversAllKeys() && values ? kind.data().keySpace() : listed);
   }
 
-  /** Granted leases last their TTL; all others are held by requests that are in flight. */
-  private static double leases(Scenario test) {
+  private static double leases(WriteBound bound) {
+    Scenario test = bound.test();
     Operation operation = test.operation();
-    if (!operation.hasLeases() && test.stm().filter(Stm::locks).isEmpty()) {
+    if (!WriteBound.holdsLeases(test)) {
       return 0;
     }
     if (operation.endsLeasesAtOnce()) {
       return (double) test.data().keySpace();
     }
+    // each connection has its own leases, and at least one
+    int conns = test.load().conns();
     if (operation == Operation.GRANT) {
-      Duration load = Estimate.of(test, test.warmup()).plus(Estimate.of(test, test.measurement()));
-      return perSec(test) * Math.min(load.toSeconds(), test.leases().orElseThrow().toSeconds());
+      return conns + Math.ceil(granted(bound));
     }
-    double inFlight =
-        test.load() instanceof OpenLoad open
-            ? Math.min(open.maxInFlight(), open.peakPerSec() * test.deadline().toSeconds())
-            : test.clients().orElseThrow();
-    return (operation.waitsForLeases() ? 2 : 1) * inFlight;
+    double held =
+        test.load() instanceof OpenLoad
+            ? conns + inFlight(test)
+            : conns * Math.ceil(inFlight(test) / conns);
+    return (operation.waitsForLeases() ? 2 : 1) * held;
+  }
+
+  /** Granted leases last their TTL, unless etcd cannot revoke them as fast as they expire. */
+  private static double granted(WriteBound bound) {
+    Scenario test = bound.test();
+    long seconds = test.leases().orElseThrow().toSeconds() + EXPIRY_DELAY_SECONDS;
+    if (!ScenarioWrites.foreseen(test)) {
+      Duration load = Estimate.of(test, test.warmup()).plus(Estimate.of(test, test.measurement()));
+      return perSec(test) * load.toMillis() / Units.MS_PER_S;
+    }
+    return test.load() instanceof OpenLoad open && open.peakPerSec() < EXPIRIES_PER_SEC
+        ? Math.min(bound.requests(), WriteBound.withChance(open.peakPerSec() * seconds))
+        : bound.requests();
+  }
+
+  private static double inFlight(Scenario test) {
+    return test.load() instanceof OpenLoad open
+        ? Math.min(
+            open.maxInFlight(),
+            Math.ceil(
+                WriteBound.withChance(
+                    open.peakPerSec() * test.deadline().toMillis() / Units.MS_PER_S)))
+        : test.clients().orElseThrow();
   }
 }

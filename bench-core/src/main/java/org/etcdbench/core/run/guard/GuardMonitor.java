@@ -38,7 +38,7 @@ public final class GuardMonitor implements AutoCloseable {
   GuardMonitor(RunGuards guards) {
     this.guards = guards;
     ClusterWatch started =
-        ClusterWatch.start(guards.cluster(), guards.time(), guards.stopAtBytes(), guards.ignored());
+        ClusterWatch.start(guards.cluster(), guards.time(), guards.sizeLimits(), guards.ignored());
     this.watch = started;
     this.probe =
         guards.rules().latencies().isEmpty()

@@ -2,9 +2,13 @@ package org.etcdbench.core.run.guard;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.ToLongBiFunction;
+import java.util.stream.Stream;
 import org.etcdbench.cluster.Cluster;
 import org.etcdbench.cluster.QuotaLimits;
+import org.etcdbench.core.observe.SizeLimit;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
 
@@ -13,56 +17,84 @@ final class Headroom {
   private Headroom() {}
 
   /**
-   * The database size at which a load must stop, by member name. Empty for a managed cluster, where
-   * filling the database is harmless and may be the purpose of the test.
+   * The limit of each member, by name. Empty for a managed cluster, where filling the database is
+   * harmless and may be the purpose of the test.
    */
-  static Map<String, Long> stopAtBytes(Cluster cluster, ClusterSnapshot before) {
-    return cluster.managed()
-        ? new HashMap<>(cluster.limitsWithoutQuota())
-        : limits(cluster.limitsWithoutQuota(), before, cluster.stopAtQuotaPct());
+  static Map<String, SizeLimit> limits(Cluster cluster, ClusterSnapshot before) {
+    return limits(
+        cluster.limitsWithoutQuota(),
+        cluster.limitsWithFreePages(),
+        cluster.managed() ? ClusterSnapshot.NONE : before,
+        cluster.stopAtQuotaPct());
   }
 
-  static Map<String, Long> limits(
-      Map<String, Long> withoutQuota, ClusterSnapshot before, int stopPct) {
-    Map<String, Long> sizes = new HashMap<>(withoutQuota);
-    OptionalLong unwatched = unwatchedFreeBytes(before, stopPct);
+  static Map<String, SizeLimit> limits(
+      Map<String, Long> withoutQuota,
+      Map<String, Long> withFreePages,
+      ClusterSnapshot before,
+      int stopPct) {
+    Map<String, SizeLimit> limits = new HashMap<>();
+    withoutQuota.forEach((name, bytes) -> limits.put(name, SizeLimit.at(bytes)));
+    // a member without an endpoint is not polled during a load, but it stores the same writes
+    OptionalLong unwatched =
+        before.others().stream()
+            .flatMap(
+                other ->
+                    ofQuota(other, withFreePages, stopPct)
+                        .map(limit -> roomBytes(other, limit))
+                        .stream())
+            .mapToLong(Long::longValue)
+            .min();
     for (MemberStatus member : before.members()) {
-      member
-          .quota()
-          .map(quota -> QuotaLimits.shareBytes(quota, stopPct))
-          .ifPresent(bytes -> sizes.put(member.name(), bytes));
+      ofQuota(member, withFreePages, stopPct).ifPresent(limit -> limits.put(member.name(), limit));
       if (member.answered() && unwatched.isPresent()) {
-        sizes.merge(member.name(), member.dbSizeBytes() + unwatched.getAsLong(), Math::min);
+        limits.merge(
+            member.name(),
+            SizeLimit.at(member.dbSizeBytes() + unwatched.getAsLong()),
+            (own, other) -> own.stopAtBytes() <= other.stopAtBytes() ? own : other);
       }
     }
-    return sizes;
+    return limits;
   }
 
-  /**
-   * The least space left on a member without an endpoint. It is not polled during a load, but it
-   * stores the same writes, so the other members may grow by no more than this.
-   */
-  private static OptionalLong unwatchedFreeBytes(ClusterSnapshot before, int stopPct) {
-    return before.others().stream()
-        .flatMap(
-            other ->
-                other
-                    .quota()
-                    .map(quota -> QuotaLimits.shareBytes(quota, stopPct) - other.dbSizeBytes())
-                    .stream())
-        .mapToLong(free -> Math.max(0, free))
-        .min();
+  private static Optional<SizeLimit> ofQuota(
+      MemberStatus member, Map<String, Long> withFreePages, int stopPct) {
+    Long fileBytes = withFreePages.get(member.name());
+    return member
+        .quota()
+        .map(
+            quota ->
+                fileBytes == null
+                    ? SizeLimit.at(QuotaLimits.shareBytes(quota, stopPct))
+                    : SizeLimit.withFreePages(fileBytes, quota));
   }
 
-  /** Returns the smallest remaining database space of any member; empty if unknown. */
-  static OptionalLong freeBytes(ClusterSnapshot before, Map<String, Long> stopAtBytes) {
+  private static long roomBytes(MemberStatus member, SizeLimit limit) {
+    return limit.reliesOnFreePages()
+        ? QuotaLimits.reusableBytes(member)
+        : limit.freeBytes(member.dbSizeBytes());
+  }
+
+  /** The least room of any member for writes that are not checked in between; empty if unknown. */
+  static OptionalLong freeBytes(ClusterSnapshot before, Map<String, SizeLimit> limits) {
+    return least(before, limits, (member, limit) -> limit.freeBytes(member.dbSizeBytes()));
+  }
+
+  /** The least room of any member for a prefill, which is checked as it proceeds. */
+  static long prefillBytes(ClusterSnapshot before, Map<String, SizeLimit> limits) {
+    return least(before, limits, Headroom::roomBytes).orElse(Long.MAX_VALUE);
+  }
+
+  private static OptionalLong least(
+      ClusterSnapshot before,
+      Map<String, SizeLimit> limits,
+      ToLongBiFunction<MemberStatus, SizeLimit> bytes) {
     return before.members().stream()
-        .filter(member -> stopAtBytes.containsKey(member.name()))
-        .mapToLong(
+        .flatMap(
             member ->
-                Math.max(
-                    0,
-                    stopAtBytes.getOrDefault(member.name(), Long.MAX_VALUE) - member.dbSizeBytes()))
+                Stream.ofNullable(limits.get(member.name()))
+                    .map(limit -> bytes.applyAsLong(member, limit)))
+        .mapToLong(Long::longValue)
         .min();
   }
 }

@@ -9,6 +9,7 @@ import org.etcdbench.cluster.Cluster;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.cluster.QuotaLimits;
 import org.etcdbench.cluster.grpc.Endpoint;
+import org.etcdbench.core.observe.SizeLimit;
 import org.etcdbench.core.observe.Trouble;
 import org.etcdbench.core.plan.StopRules;
 import org.etcdbench.core.result.ClusterSnapshot;
@@ -67,19 +68,19 @@ public record RunGuards(
     return voters.isEmpty() ? cluster.endpoints() : voters;
   }
 
-  /** The database size at which a load must stop, by member name. */
-  Map<String, Long> stopAtBytes() {
-    return Headroom.stopAtBytes(cluster, before);
+  /** How far a load may fill the databases, by member name. */
+  Map<String, SizeLimit> sizeLimits() {
+    return Headroom.limits(cluster, before);
   }
 
   /** Refuses a scenario whose prefill and first writes could fill a database. */
   public void requireRoom(Scenario scenario) throws ClusterException {
-    OptionalLong free = Headroom.freeBytes(before, stopAtBytes());
+    OptionalLong free = Headroom.freeBytes(before, sizeLimits());
     // the allowance for an unknown quota is below the reserve for custom code, which may only read
     boolean exempt = scenario.custom() && !cluster.limitsWithoutQuota().isEmpty();
     try {
       if (free.isPresent() && !exempt) {
-        WriteRoom.require(scenario, free.getAsLong());
+        WriteRoom.require(scenario, free.getAsLong(), Headroom.prefillBytes(before, sizeLimits()));
       }
     } catch (ClusterException e) {
       throw new ClusterException(e.getMessage() + quotaAdvice(), e);

@@ -1,22 +1,18 @@
 package org.etcdbench.core.run.guard;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.OptionalDouble;
+import java.util.function.DoubleUnaryOperator;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
-import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.Call;
-import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.Mix;
 import org.etcdbench.core.scenario.OpenLoad;
-import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.scenario.Stm;
 import org.etcdbench.core.util.WindowMargins;
 
 /** Estimates a scenario's writes and the resulting database growth. */
@@ -25,7 +21,7 @@ public final class ScenarioWrites {
   private static final long RECORD_BYTES = 100;
 
   /** The maximum length of the run's key prefix. */
-  private static final long PREFIX_BYTES = 100;
+  static final long PREFIX_BYTES = 100;
 
   /** The overhead factor for partly filled pages and copy-on-write. */
   private static final double PAGE_OVERHEAD = 1.5;
@@ -33,20 +29,14 @@ public final class ScenarioWrites {
   /** The database page size. Large values occupy whole pages, the last only partly filled. */
   private static final long PAGE_BYTES = 4096;
 
-  /** Raft entries for an API server's initial keys, lease grants and expiries, and a compaction. */
-  private static final int API_SERVER_START = 10;
-
   /** The most keys that the cleanup deletes at once. */
   public static final int KEYS_PER_DELETION = 1_000;
-
-  /** Poisson arrivals exceed their mean by this many standard deviations once in 3 million. */
-  private static final double CHANCE_SIGMAS = 5;
 
   private static final double SECONDS_PER_NS = 1e-9;
 
   private ScenarioWrites() {}
 
-  /** Returns the mean database growth per request, including cleanup, in bytes; 0 for reads. */
+  /** Returns the mean database growth per request, in bytes; 0 for reads. */
   public static double bytesPerRequest(Scenario scenario) {
     return perRequest(scenario, data -> bytesEach(data));
   }
@@ -62,20 +52,21 @@ public final class ScenarioWrites {
         .sum();
   }
 
-  private static boolean singleKind(Scenario scenario) {
+  static boolean singleKind(Scenario scenario) {
     return scenario.mixed().isEmpty() || scenario.partOfMix();
   }
 
-  /**
-   * Returns the database growth from writing and later deleting the keys of one request, in bytes.
-   */
-  private static double bytesEach(Data data) {
-    long key = data.keySizeBytes() + PREFIX_BYTES + RECORD_BYTES;
-    long value = data.valueSizeBytes();
+  /** Returns the database growth from writing the keys of one request, in bytes. */
+  static double bytesEach(Data data) {
+    return recordBytes(data.keySizeBytes(), data.valueSizeBytes()) * data.keysPerWrite();
+  }
+
+  private static double recordBytes(long keyBytes, long value) {
+    long key = keyBytes + PREFIX_BYTES + RECORD_BYTES;
     long pages = value > PAGE_BYTES / 2 ? PAGE_BYTES : 0;
     // a bbolt leaf has at least two records, which need two pages if each exceeds half of one
     long least = key + value > PAGE_BYTES / 2 ? PAGE_BYTES + RECORD_BYTES : 0;
-    return Math.max((double) least, PAGE_OVERHEAD * (key + value + pages)) * data.keysPerWrite();
+    return Math.max((double) least, PAGE_OVERHEAD * (key + value + pages));
   }
 
   /** Returns the predictable database growth from a run's prefill and load, in bytes. */
@@ -127,8 +118,7 @@ public final class ScenarioWrites {
             : scenario.mixed().stream().flatMap(mix -> mix.keySets().stream()).map(Call::data);
     return sets.mapToDouble(
             data ->
-                PAGE_OVERHEAD
-                    * (data.keySizeBytes() + PREFIX_BYTES + RECORD_BYTES)
+                tombstoneBytes(data)
                     * Math.min((double) writes * data.keysPerWrite(), (double) data.keySpace()))
         .sum();
   }
@@ -150,8 +140,18 @@ public final class ScenarioWrites {
         + sum(scenario, kind -> kind.operation().writes() ? kind.data().keysPerWrite() : 0);
   }
 
-  /** A sum over the predictable requests of a run. Each kind of an open mix has its own phases. */
+  /** A sum over the predictable requests of a run. */
   private static double sum(Scenario scenario, ToDoubleFunction<Scenario> perRequest) {
+    return sum(scenario, DoubleUnaryOperator.identity(), perRequest);
+  }
+
+  /**
+   * Each kind of an open mix has its own phases.
+   *
+   * @param counted turns the expected number of one kind's requests into the number to sum over
+   */
+  static double sum(
+      Scenario scenario, DoubleUnaryOperator counted, ToDoubleFunction<Scenario> perRequest) {
     List<Scenario> kinds = scenario.kinds();
     double sum = 0;
     for (int i = 0; i < kinds.size(); i++) {
@@ -160,51 +160,22 @@ public final class ScenarioWrites {
           mix == null || singleKind(scenario) || scenario.load() instanceof OpenLoad
               ? 1
               : mix.share(mix.calls().get(i));
-      sum += share * requests(kinds.get(i)) * perRequest.applyAsDouble(kinds.get(i));
+      sum +=
+          counted.applyAsDouble(share * requests(kinds.get(i)))
+              * perRequest.applyAsDouble(kinds.get(i));
     }
     return sum;
   }
 
-  private static double expiringLeases(Scenario scenario) {
+  /** Returns the database growth from deleting one key, in bytes. */
+  static double tombstoneBytes(Data data) {
+    return recordBytes(data.keySizeBytes(), 0);
+  }
+
+  static double expiringLeases(Scenario scenario) {
     return scenario.operation().endsLeasesAtOnce()
         ? (double) scenario.data().keySpace() * scenario.measurement().count()
         : 0;
-  }
-
-  /**
-   * An upper bound on the raft entries of one run: its prefill, load, leases and cleanup. It covers
-   * only the load that is {@link #foreseen}.
-   *
-   * @param iterationLimit bounds the writes that continue until a mass expiry is over
-   */
-  public static double raftEntries(Scenario scenario, Duration iterationLimit) {
-    Operation operation = scenario.operation();
-    double load = sum(scenario, ScenarioWrites::raftEntriesEach);
-    if (operation.endsLeasesAtOnce() && scenario.load() instanceof OpenLoad open) {
-      Duration longest = scenario.leases().orElseThrow().plus(iterationLimit);
-      load +=
-          expiringLeases(scenario) * operation.raftEntries()
-              + scenario.measurement().count() * open.peakPerSec() * longest.toSeconds();
-    }
-    double sessions = holdsLeases(scenario) ? 2.0 * scenario.load().conns() : 0;
-    double servers = scenario.apiServers().map(ApiServers::count).orElse(0);
-    load += servers * (API_SERVER_START + ApiServers.RAFT_ENTRIES_PER_SEC * seconds(scenario));
-    double keys = keysLeft(scenario);
-    // cleanup deletes up to 1,000 keys at once, and at least ten where keys are sparse
-    double deletions = keys <= KEYS_PER_DELETION ? 1 : keys / 10;
-    boolean counted = scenario.load() instanceof ClosedLoad && singleKind(scenario);
-    double chance = counted ? 0 : CHANCE_SIGMAS * Math.sqrt(load);
-    return before(scenario) + load + chance + sessions + deletions;
-  }
-
-  /** A request may need a new session, which is granted and revoked. */
-  private static double raftEntriesEach(Scenario kind) {
-    return kind.stm().map(Stm::raftEntries).orElse(kind.operation().raftEntries())
-        + (holdsLeases(kind) ? 2 : 0);
-  }
-
-  private static boolean holdsLeases(Scenario scenario) {
-    return scenario.operation().hasLeases() || scenario.stm().filter(Stm::locks).isPresent();
   }
 
   /** An upper bound on the keys that the predictable writes of a run leave for its cleanup. */
@@ -212,17 +183,6 @@ public final class ScenarioWrites {
     boolean oneSet = singleKind(scenario) && !scenario.operation().hasLeases();
     return Math.min(
         count(scenario), oneSet ? (double) scenario.data().keySpace() : Double.POSITIVE_INFINITY);
-  }
-
-  /** Returns the total duration of the fixed-time iterations. */
-  private static double seconds(Scenario scenario) {
-    return Stream.of(scenario.warmup(), scenario.measurement())
-        .mapToDouble(
-            all ->
-                all.length() instanceof IterationLength.Time each
-                    ? all.count() * each.duration().toSeconds()
-                    : 0)
-        .sum();
   }
 
   /** Returns the predictable number of requests, including warm-up. */

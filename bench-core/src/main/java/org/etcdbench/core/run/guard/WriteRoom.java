@@ -59,9 +59,11 @@ final class WriteRoom {
    * Rejects a scenario whose prefill or first writes could fill a database before the first size
    * check.
    *
-   * @param freeBytes the smallest remaining database space of any member
+   * @param freeBytes the least room of any member for writes between two checks
+   * @param prefillBytes the least room for the prefill, which may include free pages
    */
-  static void require(Scenario scenario, long freeBytes) throws ClusterException {
+  static void require(Scenario scenario, long freeBytes, long prefillBytes)
+      throws ClusterException {
     double keys = ScenarioWrites.before(scenario);
     boolean custom = scenario.custom();
     double first =
@@ -70,16 +72,26 @@ final class WriteRoom {
             : Math.min(unseenWrites(scenario), ScenarioWrites.maxWrites(scenario) - keys)
                 * ScenarioWrites.bytesPerRequest(scenario);
     double before = ScenarioWrites.bytesBefore(scenario) + Math.min(UNSEEN_BYTES, first);
-    if (before > freeBytes) {
+    // etcd refuses a write that would not fit into the quota without free pages
+    double unchecked =
+        ScenarioWrites.prefilled(scenario)
+            .mapToDouble(
+                data ->
+                    Math.min((double) data.keySpace(), Math.max(1, unseenWrites(scenario)))
+                        * ScenarioWrites.bytesEach(data))
+            .map(bytes -> Math.min(UNSEEN_BYTES, bytes))
+            .reduce(Math.min(UNSEEN_BYTES, first), Math::max);
+    boolean inTotal = before > prefillBytes;
+    if (inTotal || unchecked > freeBytes) {
       throw new ClusterException(
           "a database can grow by only "
-              + Units.bytes(freeBytes)
+              + Units.bytes(inTotal ? prefillBytes : freeBytes)
               + " before it reaches its size limit, but "
-              + (keys == 0
+              + (keys == 0 || !inTotal
                   ? "the first writes" + (custom ? " of custom code, whose size is unknown," : "")
                   : "the " + (long) keys + " prefilled keys for " + scenario.operation().noun())
               + " may need "
-              + Units.bytes((long) before)
+              + Units.bytes((long) (inTotal ? before : unchecked))
               + "; compact and defragment it, "
               + (custom ? "" : "write less, ")
               + "or raise its quota");

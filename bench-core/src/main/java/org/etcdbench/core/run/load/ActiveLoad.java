@@ -60,7 +60,7 @@ import org.jspecify.annotations.Nullable;
 public final class ActiveLoad implements AutoCloseable {
 
   /** etcd handles the renewals of one stream in sequence ({@code v3rpc/lease.go}). */
-  private static final int RENEWAL_STREAMS = 4;
+  static final int RENEWAL_STREAMS = 4;
 
   private final Scenario scenario;
   private final WorkerShare share;

@@ -3,6 +3,7 @@ package org.etcdbench.core.run.load;
 import org.etcdbench.core.driver.EventLoops;
 import org.etcdbench.core.observe.OpenFiles.Need;
 import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Stm;
 
@@ -13,8 +14,18 @@ public final class LoadFiles {
   /** Excludes the event loops of the gRPC library, which all loads share. */
   public static Need of(Scenario test, boolean besideMembers) {
     return Need.ofLoad(
-        test.driver() == DriverKind.LOOPBACK ? 0 : connections(test),
+        test.driver() == DriverKind.LOOPBACK ? 0 : connections(test) + catchUps(test),
         EventLoops.atMost(test, besideMembers));
+  }
+
+  /** Each catch-up has a connection of its own. One of an open load is assumed to take a second. */
+  private static long catchUps(Scenario test) {
+    if (!test.operation().catchesUp()) {
+      return 0;
+    }
+    return test.load() instanceof OpenLoad open
+        ? Math.min(open.maxInFlight(), (long) Math.ceil(open.peakPerSec()))
+        : test.clients().orElseThrow();
   }
 
   /**
@@ -30,6 +41,7 @@ public final class LoadFiles {
                         + watching * test.mixed().orElseThrow().keySets().size())
             .orElse(conns + watching)
         + (test.compaction() == null ? 0 : 1)
+        + (test.operation().endsLeasesAtOnce() ? ActiveLoad.RENEWAL_STREAMS : 0)
         + (test.stm().filter(Stm::locks).isPresent() ? conns : 0);
   }
 

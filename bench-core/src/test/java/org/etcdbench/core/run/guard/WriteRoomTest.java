@@ -10,6 +10,7 @@ import java.util.Set;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.cluster.FakeCluster;
 import org.etcdbench.core.observe.ClusterWatch;
+import org.etcdbench.core.observe.SizeLimit;
 import org.etcdbench.core.observe.Trouble;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
@@ -42,10 +43,41 @@ class WriteRoomTest {
         Consistency.LINEARIZABLE, Scenarios.data(8, 64, keys, KeyOrder.UNIFORM, 1));
   }
 
+  private static void require(Scenario scenario, long freeBytes) throws ClusterException {
+    WriteRoom.require(scenario, freeBytes, freeBytes);
+  }
+
+  @Test
+  void aLoadInFreePagesContinuesUntilTheFileGrows() {
+    cluster.grow(8 * MIB);
+    SizeLimit limit = SizeLimit.withFreePages(8 * MIB, 10 * MIB);
+    try (ClusterWatch watch = ClusterWatch.start(cluster, time, Map.of("m2", limit), Set.of())) {
+      time.awaitAnotherThreadsSleep();
+      WriteRoom room = new WriteRoom(time, putsForSeconds(), watch, () -> sent);
+      sent = 500;
+      WriteRoom.lookTogether(List.of(room));
+      assertThat(watch.trouble()).isEmpty();
+
+      cluster.grow(8 * MIB + 4096);
+      time.letAnotherThreadGoOn();
+
+      assertThat(watch.trouble()).map(Trouble::kind).hasValue(Trouble.Kind.QUOTA_NEAR);
+    }
+  }
+
+  @Test
+  void aPrefillMayUseFreePagesIfItsUncheckedWritesFitWithoutThem() throws Exception {
+    WriteRoom.require(reads(100_000), 408_000, 40_800_000);
+
+    assertThatThrownBy(() -> WriteRoom.require(reads(100_000), 407_999, 40_800_000))
+        .isInstanceOf(ClusterException.class);
+  }
+
   @Test
   void stopsALoadWhenUnreportedWritesMayFillTheDatabase() {
     cluster.grow(3 * MIB);
-    try (ClusterWatch watch = ClusterWatch.start(cluster, time, Map.of("m2", 4 * MIB), Set.of())) {
+    try (ClusterWatch watch =
+        ClusterWatch.start(cluster, time, Map.of("m2", SizeLimit.at(4 * MIB)), Set.of())) {
       time.awaitAnotherThreadsSleep();
       WriteRoom room = new WriteRoom(time, putsForSeconds(), watch, () -> sent);
       sent = 500;
@@ -69,7 +101,8 @@ class WriteRoomTest {
   @Test
   void ignoresWritesCommittedBeforeTheLastReading() throws Exception {
     cluster.grow(3 * MIB);
-    try (ClusterWatch watch = ClusterWatch.start(cluster, time, Map.of("m2", 4 * MIB), Set.of())) {
+    try (ClusterWatch watch =
+        ClusterWatch.start(cluster, time, Map.of("m2", SizeLimit.at(4 * MIB)), Set.of())) {
       time.awaitAnotherThreadsSleep();
       WriteRoom room = new WriteRoom(time, putsForSeconds(), watch, () -> sent);
       // far more writes than fit at once, while cleanup is bounded by the 1,000 keys
@@ -87,7 +120,8 @@ class WriteRoomTest {
   @Test
   void ignoresReadsAndUnknownQuotas() {
     cluster.grow(4 * MIB - 1);
-    try (ClusterWatch watch = ClusterWatch.start(cluster, time, Map.of("m2", 4 * MIB), Set.of());
+    try (ClusterWatch watch =
+            ClusterWatch.start(cluster, time, Map.of("m2", SizeLimit.at(4 * MIB)), Set.of());
         ClusterWatch unknown = ClusterWatch.start(cluster, time, Map.of(), Set.of())) {
       time.awaitAnotherThreadsSleep();
       WriteRoom reading = new WriteRoom(time, reads(10), watch, () -> sent);
@@ -103,27 +137,28 @@ class WriteRoomTest {
 
   @Test
   void refusesALoadThatMayFillADatabaseBeforeTheFirstCheck() throws Exception {
-    WriteRoom.require(putsForSeconds(), 408_000);
-    assertThatThrownBy(() -> WriteRoom.require(putsForSeconds(), 407_999))
+    require(putsForSeconds(), 408_000);
+    assertThatThrownBy(() -> require(putsForSeconds(), 407_999))
         .isInstanceOf(ClusterException.class)
         .hasMessageContaining(
             "a database can grow by only 398.4 KiB before it reaches its size limit")
         .hasMessageContaining("the first writes may need 398.4 KiB");
     // a short load needs space only for its own requests
-    WriteRoom.require(puts(new IterationLength.Requests(10, true)), 4_080);
+    require(puts(new IterationLength.Requests(10, true)), 4_080);
   }
 
   @Test
   void refusesToWriteKeysForReadsThatDoNotFit() throws Exception {
-    WriteRoom.require(reads(100_000), 40_800_000);
-    assertThatThrownBy(() -> WriteRoom.require(reads(100_000), 40_799_999))
+    require(reads(100_000), 40_800_000);
+    assertThatThrownBy(() -> require(reads(100_000), 40_799_999))
         .hasMessageContaining("the 100000 prefilled keys for reads may need 38.9 MiB");
   }
 
   @Test
   void stopsCustomCodeWhenItsObservedGrowthCouldReachTheLimit() throws Exception {
     cluster.grow(MIB);
-    try (ClusterWatch watch = ClusterWatch.start(cluster, time, Map.of("m2", 17 * MIB), Set.of())) {
+    try (ClusterWatch watch =
+        ClusterWatch.start(cluster, time, Map.of("m2", SizeLimit.at(17 * MIB)), Set.of())) {
       time.awaitAnotherThreadsSleep();
       WriteRoom room = new WriteRoom(time, Scenarios.custom(), watch, () -> sent);
       WriteRoom.lookTogether(List.of(room));
@@ -142,9 +177,9 @@ class WriteRoomTest {
 
   @Test
   void refusesCustomCodeWithoutRoomForItsFirstWrites() throws Exception {
-    WriteRoom.require(Scenarios.custom(), 16 * MIB);
+    require(Scenarios.custom(), 16 * MIB);
 
-    assertThatThrownBy(() -> WriteRoom.require(Scenarios.custom(), 16 * MIB - 1))
+    assertThatThrownBy(() -> require(Scenarios.custom(), 16 * MIB - 1))
         .isInstanceOf(ClusterException.class);
   }
 }
