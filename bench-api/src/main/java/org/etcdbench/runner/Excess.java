@@ -28,7 +28,7 @@ record Excess(Kind kind, String text) {
     }
   }
 
-  /** What a user who has stated a rate or a number of clients has not agreed to. */
+  /** The parts that a stated rate or number of clients does not consent to. */
   static List<Excess> beyondStatedLoad(List<Excess> all) {
     return all.stream().filter(one -> !one.kind.partOfStatedLoad).toList();
   }

@@ -32,7 +32,7 @@ record RangeGuard(Scenario test, Scenario read, OwnKeys own, StoreSize store, bo
   /** A typical Kubernetes object; used only to estimate an unmeasured response without metrics. */
   private static final long ASSUMED_PAIR_BYTES = 4 << 10;
 
-  /** What the decision rests on. */
+  /** The evidence that decides. */
   enum Basis {
     /** The read loads no value, the user accepts any size, or the whole database would fit. */
     BOUND,
