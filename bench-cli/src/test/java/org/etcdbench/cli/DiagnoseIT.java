@@ -22,6 +22,7 @@ import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cluster.Cluster;
 import org.etcdbench.cluster.EtcdForTests;
 import org.etcdbench.cluster.local.LocalClusters;
+import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.testing.Await;
 import org.etcdbench.testing.FreePorts;
 import org.etcdbench.testing.tier.Components;
@@ -89,17 +90,16 @@ class DiagnoseIT {
   }
 
   @Test
-  void oneEndpointShowsThatNoFurtherMemberMayFail() throws Exception {
+  void theLeadersEndpointShowsThatNoFurtherMemberMayFail() throws Exception {
     try (LocalClusters clusters = EtcdForTests.clusters("diagnose-quorum");
         Cluster cluster = clusters.open(3, "live")) {
-      String[] options = {"--endpoints", urls(cluster).get(0), "--interval", "1s"};
-      String stopped = cluster.endpoints().get(2).member();
-      awaitQuorum(options, "{\"voters\":3,\"up\":3,\"down\":0,\"furtherFailures\":1}");
+      awaitQuorum(cluster, "{\"voters\":3,\"up\":3,\"down\":0,\"furtherFailures\":1}");
+      String stopped = cluster.control().leadership().leader().equals("m3") ? "m2" : "m3";
 
       cluster.memberControl().orElseThrow().kill(stopped);
 
       JsonNode json =
-          awaitQuorum(options, "{\"voters\":3,\"up\":2,\"down\":1,\"furtherFailures\":0}");
+          awaitQuorum(cluster, "{\"voters\":3,\"up\":2,\"down\":1,\"furtherFailures\":0}");
       assertThat(problem(json, "member-down").path("members"))
           .extracting(JsonNode::asText)
           .containsExactly(stopped);
@@ -128,13 +128,24 @@ class DiagnoseIT {
         .readTree(CliRun.runBare((command + " --json").split(" ", -1)).endsWith(code).out());
   }
 
-  private static JsonNode awaitQuorum(String[] options, String quorum) throws Exception {
+  /** Any member's URL during an election. */
+  private static String leaderUrl(Cluster cluster) {
+    return cluster.control().statuses().stream()
+        .filter(MemberStatus::leader)
+        .map(MemberStatus::endpoint)
+        .findFirst()
+        .orElse(urls(cluster).get(0));
+  }
+
+  /** Asks only the leader, which is the one member that receives from all others. */
+  private static JsonNode awaitQuorum(Cluster cluster, String quorum) throws Exception {
     AtomicReference<JsonNode> json = new AtomicReference<>();
     Await.until(
         quorum,
         () -> {
           try {
-            json.set(DiagnoseCommandTest.json(options));
+            json.set(
+                DiagnoseCommandTest.json("--endpoints", leaderUrl(cluster), "--interval", "1s"));
           } catch (IOException e) {
             throw new UncheckedIOException(e);
           }
