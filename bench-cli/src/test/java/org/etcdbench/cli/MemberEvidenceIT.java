@@ -123,7 +123,7 @@ class MemberEvidenceIT {
   private static void fill(Cluster cluster, long bytes) {
     try (RawEtcd raw = new RawEtcd(cluster.endpoints().get(0))) {
       for (int n = 0;
-          cluster.control().statuses().stream().anyMatch(one -> one.dbSizeBytes() <= bytes);
+          cluster.control().statuses().stream().anyMatch(one -> one.dbSizeInUseBytes() <= bytes);
           n++) {
         raw.put("their" + n, "x".repeat(50_000));
       }

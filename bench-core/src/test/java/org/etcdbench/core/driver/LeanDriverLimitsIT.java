@@ -130,8 +130,8 @@ class LeanDriverLimitsIT {
   @Test
   void carriesTenThousandRequestsOnAThousandConnectionsWithTheThreadsOfOne() throws Exception {
     List<Connection> connections = new ArrayList<>();
-    try (Driver driver = driver();
-        RawEtcd raw = new RawEtcd(member())) {
+    Driver driver = driver();
+    try (RawEtcd raw = new RawEtcd(member())) {
       connections.add(DriverContract.ready(driver, member()));
       int threads = ManagementFactory.getThreadMXBean().getThreadCount();
       for (int i = 1; i < 1_000; i++) {
@@ -148,6 +148,7 @@ class LeanDriverLimitsIT {
           .isLessThanOrEqualTo(threads + 2);
     } finally {
       connections.forEach(Connection::close);
+      driver.close();
     }
   }
 
