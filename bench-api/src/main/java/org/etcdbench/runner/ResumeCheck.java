@@ -4,14 +4,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.etcdbench.cluster.ListedMember;
 import org.etcdbench.cluster.binary.EtcdBinary;
 import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.plan.Plan;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.Fingerprint;
 import org.etcdbench.core.result.MemberSetup;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.run.Session;
 import org.etcdbench.core.run.benchmark.RepeatedBenchmark;
@@ -120,10 +123,15 @@ record ResumeCheck(Resumption resumed) {
   }
 
   void requireSameMembers(ExistingMembers existing) {
-    Set<Object> stored =
+    List<ClusterSnapshot> snapshots =
         resumed.stored().scenarios().stream()
             .flatMap(row -> row.runs().stream())
-            .flatMap(run -> run.before().answered().stream())
+            .map(RunResult::before)
+            .toList();
+    Set<String> stored =
+        snapshots.stream()
+            .flatMap(cluster -> cluster.members().stream())
+            .filter(MemberStatus::answered)
             .map(MemberStatus::id)
             .collect(Collectors.toSet());
     if (!stored.equals(
@@ -131,6 +139,14 @@ record ResumeCheck(Resumption resumed) {
       throw resumed.refusal(
           "--endpoints names other members; it was measured on "
               + resumed.stored().environment().cluster());
+    }
+    Set<String> listed =
+        existing.listed().stream().map(ListedMember::id).collect(Collectors.toSet());
+    if (!snapshots.stream()
+        .flatMap(cluster -> cluster.answered().stream())
+        .map(MemberStatus::id)
+        .allMatch(listed::contains)) {
+      throw resumed.refusal("a member has left the cluster since; start a new run");
     }
     requireVersion(
         existing.statuses().stream()

@@ -131,6 +131,16 @@ class MemberEvidenceIT {
   }
 
   @Test
+  void aRunThroughOneEndpointIsResumedOnlyThroughThatMember() throws Exception {
+    run("--endpoints " + urls.get(0)).measures(directory.resolve("results"));
+    String resume = "run --dry-run --runs 2 --resume " + directory.resolve("results/latest");
+
+    cli(resume + " --endpoints " + urls.get(0)).endsWith(ExitCode.OK);
+    cli(resume + " --endpoints " + urls.get(1)).endsWith(ExitCode.USAGE);
+    cli(resume + " --endpoints " + String.join(",", urls)).endsWith(ExitCode.USAGE);
+  }
+
+  @Test
   void hashkvIsUnknownUnlessEveryVoterHasAnEndpoint() throws Exception {
     JsonNode one =
         json(cli("cluster hashkv -w json --endpoints " + urls.get(0)).endsWith(ExitCode.FAILED));
