@@ -1,5 +1,9 @@
 package org.etcdbench.core.result.store;
 
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import java.util.function.Consumer;
+import java.util.Set;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -23,10 +27,14 @@ import java.util.regex.Pattern;
 
 /**
  * Named baseline results, stored in {@code baselines.json} in the results folder. Each name maps to
- * one result or a list: {@code {"nightly": "20260131T120000Z-quick"}}.
+ * one result or a list: {@code {"nightly": "20260131T120000Z-quick"}}. The same file lists the
+ * results whose loss was accepted.
  */
 public final class Baselines {
   public static final String FILE = "baselines.json";
+
+  /** The key of the accepted results' IDs. It is not a valid name, so no pin can replace it. */
+  private static final String ACCEPTED = "@accepted";
 
   /** Lock file for updates. It is never read or deleted. */
   private static final String LOCK = FILE + ".lock";
@@ -35,7 +43,8 @@ public final class Baselines {
   private static final Object IN_PROCESS = new Object();
 
   private static final String EXPECTED =
-      "must be a JSON object that maps baseline names to result directories";
+      "must be a JSON object that maps baseline names to result directories; correct it, or delete"
+          + " it and repeat gate --pin and gate --accept";
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]{0,62}");
   private static final TypeReference<Map<String, List<String>>> FORM = new TypeReference<>() {};
 
@@ -91,10 +100,39 @@ public final class Baselines {
               + name
               + "'");
     }
+    update(all -> all.put(name, results));
+  }
+
+  /**
+   * Returns the IDs of the results whose level was accepted as the baseline of later results.
+   *
+   * @throws IOException if the baselines file is unreadable or malformed
+   */
+  public Set<String> accepted() throws IOException {
+    return Set.copyOf(read().getOrDefault(ACCEPTED, List.of()));
+  }
+
+  /**
+   * Adds a result's ID to the accepted ones. Safe across processes.
+   *
+   * @throws IOException if the file cannot be read or written
+   */
+  public void accept(String id) throws IOException {
+    update(
+        all ->
+            all.merge(
+                ACCEPTED,
+                List.of(id),
+                (known, added) -> Stream.concat(known.stream(), added.stream()).distinct().toList()));
+  }
+
+  private void update(Consumer<Map<String, List<String>>> change) throws IOException {
     synchronized (IN_PROCESS) {
       try (FileChannel channel = openLock();
           FileLock held = channel.lock()) {
-        change(name, results);
+        Map<String, List<String>> all = read();
+        change.accept(all);
+        AtomicFile.replace(folder.resolve(FILE), WRITER.writeValueAsBytes(all));
         held.release();
       }
     }
@@ -109,12 +147,6 @@ public final class Baselines {
     }
   }
 
-  private void change(String name, List<String> results) throws IOException {
-    Map<String, List<String>> all = read();
-    all.put(name, results);
-    AtomicFile.replace(folder.resolve(FILE), WRITER.writeValueAsBytes(all));
-  }
-
   private Map<String, List<String>> read() throws IOException {
     Path file = folder.resolve(FILE);
     Map<String, List<String>> read;
@@ -127,9 +159,15 @@ public final class Baselines {
     } catch (IOException e) {
       throw IoErrors.describe("read", file, e);
     }
-    if (read == null) {
+    if (read == null || !read.values().stream().allMatch(Baselines::isNames)) {
       throw new ResultFormatException(file, EXPECTED);
     }
     return new TreeMap<>(read);
+  }
+
+  /** JSON allows {@code null} and NUL characters, which no path has. */
+  private static boolean isNames(@Nullable List<String> names) {
+    return names != null
+        && names.stream().allMatch(name -> name != null && !name.isEmpty() && !name.contains("\0"));
   }
 }

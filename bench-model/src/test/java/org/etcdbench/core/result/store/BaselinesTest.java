@@ -33,14 +33,30 @@ class BaselinesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"[1]", "null", "{", "{\"p99\": 12.50}", "{\"runs\": 5}", "{}\n{}"})
+  @ValueSource(strings = {"[1]", "null", "{", "{\"p99\": 12.50}", "{\"runs\": 5}", "{}\n{}", "{\"r\": null}", "{\"r\": [null]}", "{\"r\": \"\\u0000\"}", ""})
   void rejectsAMalformedFile(String content) throws IOException {
     Files.writeString(folder.resolve("baselines.json"), content);
 
     assertThatThrownBy(() -> new Baselines(folder).findAll("nightly"))
         .isInstanceOf(ResultFormatException.class)
-        .hasMessageEndingWith(
-            "baselines.json: must be a JSON object that maps baseline names to result directories");
+        .hasMessageContaining("baselines.json: must be a JSON object");
+    assertThatThrownBy(() -> new Baselines(folder).accept("a"))
+        .isInstanceOf(ResultFormatException.class);
+    assertThat(folder.resolve("baselines.json")).hasContent(content);
+  }
+
+  @Test
+  void keepsAcceptedResultsBesidePins() throws IOException {
+    Baselines baselines = new Baselines(folder);
+    assertThat(baselines.accepted()).isEmpty();
+
+    baselines.accept("a");
+    baselines.pin("accepted", List.of("c"));
+    baselines.accept("b");
+    baselines.accept("a");
+
+    assertThat(new Baselines(folder).accepted()).containsExactlyInAnyOrder("a", "b");
+    assertThat(baselines.findAll("accepted")).containsExactly(folder.resolve("c"));
   }
 
   @Test
