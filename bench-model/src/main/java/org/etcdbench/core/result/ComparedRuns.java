@@ -1,22 +1,19 @@
 package org.etcdbench.core.result;
 
-import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * The figures that pair one side of a comparison with the other, run by run.
  *
  * @param byTest one summary for each measured run, for each of the summary's scenarios in order
  */
-public record ComparedRuns(Instant endedAt, List<List<ScenarioSummary>> byTest) {
+public record ComparedRuns(List<List<ScenarioSummary>> byTest) {
   public ComparedRuns {
-    Objects.requireNonNull(endedAt, "endedAt is null");
     byTest = byTest.stream().<List<ScenarioSummary>>map(List::copyOf).toList();
   }
 
-  static ComparedRuns of(Instant endedAt, List<ScenarioResult> rows, boolean withService) {
-    return new ComparedRuns(endedAt, rows.stream().map(row -> eachRun(row, withService)).toList());
+  static ComparedRuns of(List<ScenarioResult> rows, boolean withService) {
+    return new ComparedRuns(rows.stream().map(row -> eachRun(row, withService)).toList());
   }
 
   private static List<ScenarioSummary> eachRun(ScenarioResult row, boolean withService) {

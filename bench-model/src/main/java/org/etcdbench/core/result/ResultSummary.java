@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A result without detailed run data, small enough to load by the thousand.
  *
  * @param id the result's ID and directory name
+ * @param memberIds the sorted IDs of an existing cluster's members; otherwise none
  * @param scenarios the scenarios in profile order, excluding imported rows
  * @param capacities capacity search results, or null; see {@link #searches()}
  * @param disturbance events applied under load, or null
@@ -22,8 +23,10 @@ public record ResultSummary(
     String id,
     Status status,
     Instant startedAt,
+    Instant endedAt,
     ProfileSource profile,
     Environment environment,
+    List<String> memberIds,
     List<ScenarioSummary> scenarios,
     @Nullable List<CapacityResult> capacities,
     @Nullable DisturbResult disturbance,
@@ -33,8 +36,11 @@ public record ResultSummary(
     Objects.requireNonNull(id, "id is null");
     Objects.requireNonNull(status, "status is null");
     Objects.requireNonNull(startedAt, "startedAt is null");
+    Objects.requireNonNull(endedAt, "endedAt is null");
     Objects.requireNonNull(profile, "profile is null");
     Objects.requireNonNull(environment, "environment is null");
+    memberIds =
+        environment.existingCluster() ? memberIds.stream().distinct().sorted().toList() : List.of();
     scenarios = List.copyOf(scenarios);
     // an import has no runs and no cluster, and the cache must not repeat a stored copy of its
     // input
@@ -58,13 +64,15 @@ public record ResultSummary(
         result.id(),
         result.status(),
         result.startedAt(),
+        result.endedAt(),
         result.profile(),
         result.environment(),
+        List.copyOf(SetupDifferences.existingMemberIds(result)),
         rows.stream().map(row -> ScenarioSummary.of(row, withService)).toList(),
         result.searches(),
         result.disturbance(),
         !rows.isEmpty() && isSide(result.kind(), result.id(), result.profile())
-            ? ComparedRuns.of(result.endedAt(), rows, withService)
+            ? ComparedRuns.of(rows, withService)
             : null);
   }
 

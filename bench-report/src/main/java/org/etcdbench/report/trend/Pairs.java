@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.etcdbench.core.result.ComparedRuns;
 import org.etcdbench.core.result.PairSide;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.report.util.Groups;
@@ -68,9 +67,7 @@ public final class Pairs {
   }
 
   private static boolean overlaps(ResultSummary earlier, ResultSummary later) {
-    ComparedRuns runs = earlier.comparedRuns();
-    return runs != null
-        && later.startedAt().isBefore(runs.endedAt())
+    return later.startedAt().isBefore(earlier.endedAt())
         && !earlier.variant().equals(later.variant());
   }
 

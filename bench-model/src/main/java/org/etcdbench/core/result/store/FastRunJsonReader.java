@@ -40,14 +40,16 @@ final class FastRunJsonReader {
 
   /**
    * Like {@link RunJson#readSummary}, but skips runs by their indentation without validating them.
-   * Returns empty if the fast path does not apply.
+   * Returns empty if the fast path does not apply, as for an existing cluster, whose member IDs are
+   * in the runs.
    */
   static Optional<ResultSummary> skimSummary(Path file) {
     if (!supports(file)) {
       return Optional.empty();
     }
     try (InputStream in = Files.newInputStream(file)) {
-      return Optional.of(RunJson.summary(file, new ByteArrayInputStream(withoutRuns(in))));
+      return Optional.of(RunJson.summary(file, new ByteArrayInputStream(withoutRuns(in))))
+          .filter(summary -> !summary.environment().existingCluster());
     } catch (IOException e) {
       return Optional.empty();
     }

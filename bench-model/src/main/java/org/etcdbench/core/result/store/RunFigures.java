@@ -39,7 +39,10 @@ final class RunFigures {
 
   private RunFigures() {}
 
-  /** Empty unless the file is an intact side of a pair in the current format. */
+  /**
+   * Empty unless the file is an intact side of a pair in the current format. Also empty for an
+   * existing cluster, whose member IDs are in the skipped parts.
+   */
   static Optional<ResultSummary> ofSide(Path file, boolean withService) {
     try {
       if (!FastRunJsonReader.supports(file) || !namesPartner(file)) {
@@ -48,7 +51,7 @@ final class RunFigures {
       try (InputStream in = Files.newInputStream(file)) {
         return Optional.of(
                 ResultSummary.of(MAPPER.get().readValue(in, BenchResult.class), withService))
-            .filter(ResultSummary::isSide);
+            .filter(summary -> summary.isSide() && !summary.environment().existingCluster());
       }
     } catch (IOException | IllegalArgumentException e) {
       // The general reader describes the damage.

@@ -22,7 +22,9 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -215,8 +217,17 @@ final class RunJson {
   static ResultSummary summary(Path file, InputStream content) throws IOException {
     JsonNode root = SUMMARIES.read(content);
     SchemaUpgrade.apply(root, checkedVersion(file, root.path(SCHEMA_VERSION)));
+    collectMemberIds(root);
     removeImportedRows(root);
     return MAPPER.treeToValue(root, ResultSummary.class);
+  }
+
+  private static void collectMemberIds(JsonNode root) {
+    if (root instanceof ObjectNode fields) {
+      ArrayNode ids = fields.putArray(SummaryOnlyParser.MEMBER_IDS);
+      root.path("scenarios")
+          .forEach(row -> row.path(SummaryOnlyParser.MEMBER_IDS).forEach(ids::add));
+    }
   }
 
   /** Removes imported rows, which lack the derived totals. */

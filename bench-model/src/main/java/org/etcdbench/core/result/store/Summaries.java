@@ -43,7 +43,7 @@ public final class Summaries {
   public static final String FILE = "summary.cache";
 
   /** The cache format version. Increment it when a summary gains a field. */
-  private static final int VERSION = 11;
+  private static final int VERSION = 12;
 
   private static final int LATENCY_BYTES = 7 * Long.BYTES;
 
@@ -195,8 +195,13 @@ public final class Summaries {
     put(out, summary.id().getBytes(StandardCharsets.UTF_8));
     putJson(out, summary.status());
     putInstant(out, summary.startedAt());
+    putInstant(out, summary.endedAt());
     putJson(out, summary.profile());
     putJson(out, summary.environment());
+    out.writeInt(summary.memberIds().size());
+    for (String id : summary.memberIds()) {
+      putJson(out, id);
+    }
     out.writeInt(summary.scenarios().size());
     for (ScenarioSummary row : summary.scenarios()) {
       putJson(out, row.scenario());
@@ -231,7 +236,6 @@ public final class Summaries {
       throws IOException {
     out.writeBoolean(compared != null);
     if (compared != null) {
-      putInstant(out, compared.endedAt());
       for (List<ScenarioSummary> runs : compared.byTest()) {
         out.writeInt(runs.size());
         for (ScenarioSummary run : runs) {
@@ -254,8 +258,13 @@ public final class Summaries {
     String id = StandardCharsets.UTF_8.decode(next(in)).toString();
     Status status = json(in, Status.class);
     Instant startedAt = instant(in);
+    Instant endedAt = instant(in);
     ProfileSource profile = json(in, ProfileSource.class);
     Environment environment = json(in, Environment.class);
+    List<String> memberIds = new ArrayList<>();
+    for (int left = in.getInt(); left > 0; left--) {
+      memberIds.add(json(in, String.class));
+    }
     List<ScenarioSummary> rows = new ArrayList<>();
     for (int left = in.getInt(); left > 0; left--) {
       rows.add(figures(in, json(in, Scenario.class), json(in, Verdict.class)));
@@ -265,8 +274,10 @@ public final class Summaries {
             id,
             status,
             startedAt,
+            endedAt,
             profile,
             environment,
+            memberIds,
             rows,
             List.of(json(in, CapacityResult[].class)),
             in.get() == 0 ? null : json(in, DisturbResult.class),
@@ -274,7 +285,6 @@ public final class Summaries {
   }
 
   private ComparedRuns runs(ByteBuffer in, List<ScenarioSummary> rows) {
-    Instant endedAt = instant(in);
     List<List<ScenarioSummary>> byTest = new ArrayList<>();
     for (ScenarioSummary row : rows) {
       List<ScenarioSummary> runs = new ArrayList<>();
@@ -283,7 +293,7 @@ public final class Summaries {
       }
       byTest.add(runs);
     }
-    return new ComparedRuns(endedAt, byTest);
+    return new ComparedRuns(byTest);
   }
 
   private ScenarioSummary figures(ByteBuffer in, Scenario scenario, Verdict verdict) {

@@ -11,15 +11,20 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
  * Parses {@code run.json} into a tree, skipping large fields to save time and memory. Skipped
- * fields are checked only for syntax.
+ * fields are checked only for syntax. Of the runs, it keeps the members' IDs.
  */
 final class SummaryOnlyParser {
   private static final Set<String> SKIPPED_FIELDS =
-      Set.of("runs", "histogram", "cause", "atStop", "droppedRuns");
+      Set.of("histogram", "cause", "atStop", "droppedRuns");
+
+  /** The field that replaces the runs of a test, and that a summary has for all tests. */
+  static final String MEMBER_IDS = "memberIds";
 
   /** The latency in a step of a disturbance, which cannot be read without its histogram. */
   private static final String WHOLE_FIELD = "probeReads";
@@ -60,13 +65,50 @@ final class SummaryOnlyParser {
     while (parser.nextToken() != JsonToken.END_OBJECT) {
       String name = parser.currentName();
       parser.nextToken();
-      if (SKIPPED_FIELDS.contains(name)) {
+      if (name.equals("runs")) {
+        memberIds(parser).forEach(object.putArray(MEMBER_IDS)::add);
+      } else if (SKIPPED_FIELDS.contains(name)) {
         parser.skipChildren();
       } else {
         object.set(name, WHOLE_FIELD.equals(name) ? reader.readTree(parser) : value(parser));
       }
     }
     return object;
+  }
+
+  /** Skips an array of runs, and returns the IDs of the members before each of them. */
+  private Set<String> memberIds(JsonParser parser) throws IOException {
+    Set<String> ids = new HashSet<>();
+    if (parser.currentToken() != JsonToken.START_ARRAY) {
+      parser.skipChildren();
+      return ids;
+    }
+    while (parser.nextToken() != JsonToken.END_ARRAY) {
+      if (parser.currentToken() != JsonToken.START_OBJECT) {
+        parser.skipChildren();
+        continue;
+      }
+      for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        parser.nextToken();
+        if (name.equals("before")) {
+          addMemberIds(reader.readTree(parser), ids);
+        } else {
+          parser.skipChildren();
+        }
+      }
+    }
+    return ids;
+  }
+
+  /** Before schema 3, a snapshot is an array of members. One that did not answer has no ID. */
+  private static void addMemberIds(JsonNode snapshot, Set<String> ids) {
+    List<JsonNode> lists =
+        snapshot.isArray()
+            ? List.of(snapshot)
+            : List.of(
+                snapshot.path("members"), snapshot.path("others"), snapshot.path("memberList"));
+    lists.forEach(members -> members.forEach(member -> ids.add(member.path("id").asText())));
+    ids.remove("");
   }
 
   private JsonNode array(JsonParser parser) throws IOException {

@@ -13,6 +13,7 @@ import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.ScenarioSummary;
+import org.etcdbench.testing.RecordBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,7 +60,23 @@ class ResultSummaryTest {
     assertSame(ResultStore.loadSummary(file), ResultStore.load(file));
   }
 
+  @Test
+  void everyReaderGivesTheMemberIdsOfAnExistingCluster() throws IOException {
+    BenchResult whole =
+        RecordBuilder.copyOf(ResultStore.load(REFERENCE))
+            .with(BenchResult::environment, ResultSamples.ofExistingCluster())
+            .build();
+    List<String> ids = ResultSummary.of(whole).memberIds();
+
+    assertThat(ids).isNotEmpty();
+    assertThat(summary(json(whole)).memberIds()).isEqualTo(ids);
+    assertThat(new Summaries().load(directory).memberIds()).isEqualTo(ids);
+    assertThat(directory.resolve(Summaries.FILE)).exists();
+    assertThat(new Summaries().load(directory).memberIds()).isEqualTo(ids);
+  }
+
   private static void assertSame(ResultSummary summary, BenchResult whole) {
+    assertThat(summary.memberIds()).isEqualTo(ResultSummary.of(whole).memberIds());
     List<ScenarioResult> ours =
         whole.scenarios().stream().filter(row -> row.importedRow().isEmpty()).toList();
     assertThat(summary.scenarios()).hasSameSizeAs(ours);

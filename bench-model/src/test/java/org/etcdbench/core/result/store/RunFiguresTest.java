@@ -32,8 +32,7 @@ class RunFiguresTest {
         "../results/reference/20270105T195726Z-quick",
         STORED + "8f97aa79/kubernetes",
         STORED + "8f97aa79/ssh",
-        STORED + "e668f1c/watch",
-        STORED + "e668f1c/workers"
+        STORED + "e668f1c/watch"
       })
   void givesTheSummaryOfTheWholeResult(String result) throws IOException {
     Path file = side(result);
@@ -45,11 +44,12 @@ class RunFiguresTest {
   void leavesOtherResultsToTheGeneralReader() throws IOException {
     assertThat(RunFigures.ofSide(Path.of(STORED, "e668f1c/watch/run.json"), true)).isEmpty();
     assertThat(RunFigures.ofSide(side(STORED + "e668f1c/disturb"), true)).isEmpty();
+    assertThat(RunFigures.ofSide(side(STORED + "e668f1c/workers"), true)).isEmpty();
   }
 
   @Test
   void aCacheWithoutServiceTimesIsReplacedWhenTheyAreNeeded() throws IOException {
-    side(STORED + "e668f1c/workers");
+    side(STORED + "e668f1c/watch");
 
     assertThat(Summaries.ofResponseTimes().load(directory).scenarios().get(0).service()).isNull();
     assertThat(new Summaries().load(directory).scenarios().get(0).service()).isNotNull();
