@@ -20,6 +20,9 @@
 #      git commit --allow-empty -m "Create the charts branch"
 #      git push origin gh-pages
 #      git switch -
+#
+#    A loss then fails every night until it ends or you accept it. To accept it, run the command in
+#    the job's summary on the runner, or start the workflow by hand with that result's name.
 name: etcd-bench nightly
 
 env:
@@ -42,6 +45,10 @@ on:
   schedule:
     - cron: "30 2 * * *"
   workflow_dispatch:
+    inputs:
+      accept:
+        description: Without a reference, a failed result to accept as the new baseline, such as 20260131T023000Z-cluster-size
+        type: string
 
 permissions:
   contents: read         # Without a reference, write: the charts are pushed to the gh-pages branch.
@@ -98,7 +105,12 @@ jobs:
 
       - name: Measure
         id: measure
+        env:
+          ACCEPT: ${{ inputs.accept }}
         run: |
+          if [ -n "${ACCEPT:-}" ]; then
+            "$BENCH" gate --accept "$HOME/etcd-bench/results${REFERENCE:+/pairs}/$ACCEPT"
+          fi
           binary=${UNDER_TEST#--etcd }
           # The options are unquoted so that they split into words.
           # shellcheck disable=SC2086
@@ -149,13 +161,15 @@ jobs:
           "$BENCH" gate "$@" --junit gate.xml --markdown "$GITHUB_STEP_SUMMARY" "$RESULT" || code=$?
           { printf '\n## Trend\n\n'; sed 's/^/    /' trend.txt || true; } >>"$GITHUB_STEP_SUMMARY"
           # A new etcd version restarts the baseline, so only trend finds a loss that arrives with
-          # it. While gate has a baseline, a lower p-value keeps false alarms rare.
-          if [ -z "$REFERENCE" ]; then
-            case $code in 11 | 12) p=0.001 ;; *) p=0.0001 ;; esac
+          # it. An alarm lasts until it is accepted, so the limits are stricter than the defaults.
+          if [ -z "$REFERENCE" ] && [ "$code" -ne 10 ]; then
             lasting=0
-            "$BENCH" trend "$RESULTS" --last 14 --p-value "$p" --min-change 10 --metrics qps,latency.p50,cpu,memory.resident --fail-on-regression || lasting=$?
+            "$BENCH" trend "$RESULTS" --p-value 0.0001 --min-change 10 --metrics qps,latency.p50,cpu,memory.resident --fail-on-regression >lasting.txt || lasting=$?
             if [ "$lasting" -eq 10 ]; then
-              echo "::warning title=Lasting loss::A figure became at least 10% worse within the last 14 results. See the trend."
+              cat lasting.txt
+              echo "::error title=Lasting loss::A figure is at least 10% worse than it was. See the summary."
+              { printf '\n## Lasting loss\n\n'; sed 's/^/    /' lasting.txt; } >>"$GITHUB_STEP_SUMMARY"
+              exit 10
             fi
           fi
           case ${REFERENCE:+paired}:$code in

@@ -4,7 +4,8 @@
 #   30 2 * * *  REFERENCE=/opt/released/etcd UNDER_TEST='--etcd /opt/mine/etcd' MAIL_TO=team@example.org /opt/etcd-bench/docs/nightly/nightly.sh
 #
 # With a reference, both builds are loaded at the same time, and the first night decides. Without
-# one, the result is compared with the last ten, and the first five only establish the baseline.
+# one, the result is compared with earlier ones, and the first five only establish the baseline. A
+# loss then fails every night, until it ends or you run the gate --accept command in the mail.
 #
 # These variables change the defaults below:
 #
@@ -123,7 +124,7 @@ decision=${decision%.}
   [ $lasting -ne 10 ] || sed '/^$/q' "$REPORTS/trend.txt"
 } >>"$REPORTS/last.txt"
 case $code in
-  0) head -n 1 "$REPORTS/last.txt"; problem= ;;
+  0) problem= ;;
   # Without a baseline, gate prints no decision, and only a target can fail.
   10) problem=${decision:-a target was missed} ;;
   11) problem=${decision:-inconclusive} ;;
@@ -132,16 +133,17 @@ case $code in
   *) problem="gate failed with exit code $code" ;;
 esac
 
-# A new etcd version restarts the baseline, so only trend finds a loss that arrives with it.
-# While gate has a baseline, a lower p-value keeps false alarms rare.
-if [ -z "$REFERENCE" ]; then
-  case $code in 11 | 12) p=0.001 ;; *) p=0.0001 ;; esac
-  "$BENCH" trend "$RESULTS" --last 14 --p-value $p --min-change 10 --metrics qps,latency.p50,cpu,memory.resident --fail-on-regression >"$REPORTS/recent.txt" 2>&1
+# A new etcd version restarts the baseline, so only trend finds a loss that arrives with it. An
+# alarm lasts until it is accepted, so the limits are stricter than the defaults.
+if [ -z "$REFERENCE" ] && [ $code -ne 10 ]; then
+  "$BENCH" trend "$RESULTS" --p-value 0.0001 --min-change 10 --metrics qps,latency.p50,cpu,memory.resident --fail-on-regression >"$REPORTS/lasting.txt" 2>&1
   if [ $? -eq 10 ]; then
-    problem="${problem:+$problem; }lasting loss in the last 14 results"
-    { printf '\nThe last 14 results:\n'; cat "$REPORTS/recent.txt"; } >>"$REPORTS/last.txt"
+    problem="lasting loss${problem:+; $problem}"
+    { cat "$REPORTS/lasting.txt"; printf '\nTonight against its own baseline:\n'; cat "$REPORTS/last.txt"; } >"$REPORTS/last.new"
+    mv "$REPORTS/last.new" "$REPORTS/last.txt"
+    code=10
   fi
 fi
 
-[ -z "$problem" ] || notify "$problem"
+if [ -n "$problem" ]; then notify "$problem"; else head -n 1 "$REPORTS/last.txt"; fi
 exit $code

@@ -87,7 +87,8 @@ public final class GateDecision {
     return BenchException.unchecked(
         () -> {
           StringBuilder text = new StringBuilder();
-          TerminalWriter.USUAL.writeSummary(GateView.of(answer, results).withoutCommand(), text);
+          TerminalWriter.USUAL.writeSummary(
+              GateView.of(answer, results, () -> "result.accept(folder)"), text);
           return hints.reword(text.toString());
         });
   }

@@ -1,6 +1,5 @@
 package org.etcdbench.api;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -38,6 +37,7 @@ import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.Targets;
 import org.etcdbench.report.view.TargetNotes;
 import org.etcdbench.report.write.TerminalWriter;
+import org.etcdbench.runner.Acceptance;
 import org.etcdbench.runner.GateRunner;
 import org.etcdbench.runner.PrecisionStatus;
 import org.etcdbench.runner.PredictionStore;
@@ -261,8 +261,8 @@ public final class Result {
    * invocations is estimated from at least five earlier results. With fewer, the decision is
    * inconclusive unless you {@linkplain #gate(Path, double) state the variation}.
    *
-   * @param baseline a result directory, or a directory of results whose last ten comparable results
-   *     are used
+   * @param baseline a result directory, or a directory of results, in which a loss fails until it
+   *     ends or is {@linkplain #accept accepted}
    * @throws InconclusiveException if there is no baseline, the results cannot be compared, or this
    *     result was loaded from {@code latest} and a newer run did not complete
    * @throws AssertionError instead of that, if there is no comparable baseline and a target was
@@ -311,6 +311,19 @@ public final class Result {
   public GateDecision gate(Result baseline, double startSpreadPct) {
     GateRunner runner = withSpread(startSpreadPct);
     return decide(() -> runner.judge(details, GateBaseline.of(baseline.details)));
+  }
+
+  /**
+   * Accepts a loss, as {@code etcd-bench gate --accept} does: the results at this one's level
+   * become the baseline of later ones in the folder. Saves this result there if it is missing.
+   *
+   * @throws IllegalArgumentException if the folder does not exist, or this result is invalid or one
+   *     side of a pair in it
+   * @throws BenchException if the files cannot be written
+   */
+  public void accept(Path folder) {
+    BenchException.unchecked(
+        () -> new Acceptance(folder, details).store(new LogListener()::warning));
   }
 
   private static GateRunner withSpread(double percent) {
@@ -402,16 +415,9 @@ public final class Result {
   public Path keep(Path folder) {
     return BenchException.unchecked(
         () -> {
-          try (ResultStore store =
-              ResultStore.create(folder, details.startedAt(), details.profile().name())) {
-            BenchResult named = details.withId(store.id());
-            List<String> errors = ResultFiles.write(named, store, new LogListener()::warning);
-            LatestLink.pointTo(store.directory());
-            if (!errors.isEmpty()) {
-              throw new IOException(String.join(" ", errors));
-            }
-            return store.directory();
-          }
+          Path kept = ResultFiles.keep(details, folder, new LogListener()::warning);
+          LatestLink.pointTo(kept);
+          return kept;
         });
   }
 

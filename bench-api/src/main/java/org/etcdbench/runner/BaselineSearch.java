@@ -1,7 +1,7 @@
 package org.etcdbench.runner;
 
+import com.google.common.collect.Lists;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,22 +14,17 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.Fingerprint;
-import org.etcdbench.core.result.Fingerprint.Mismatch;
-import org.etcdbench.core.result.MethodRevisions;
-import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.SetupDifferences;
 import org.etcdbench.core.result.store.Baselines;
-import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.result.store.ResumedResults;
-import org.etcdbench.report.compare.ResumedStops;
 import org.etcdbench.report.gate.GateBaseline;
 import org.etcdbench.report.stats.StartSpread;
+import org.etcdbench.runner.StoredResult.Measurement;
 
 /**
- * Finds a result's baseline: by pinned name, by directory, or as the newest usable earlier results
- * in a folder. In a folder that has the reference of a pair, that is the baseline of its build.
+ * Finds a result's baseline: by pinned name, by directory, or among the usable earlier results in a
+ * folder. In a folder that has the reference of a pair, that is the baseline of its build.
  *
  * @param resultsFolder holds the pinned baselines, and other results that show the usual spread
  * @param ignoreFingerprint whether to accept results with a different fingerprint
@@ -44,10 +39,6 @@ record BaselineSearch(
     int last,
     boolean spreadGiven,
     Consumer<String> skipped) {
-  private static final String WORKLOAD = "workload";
-
-  /** Older results that replace outliers: two of an unconfirmed change, and an isolated one. */
-  private static final int SPARES = 3;
 
   /**
    * Returns the baseline, or empty if there is none.
@@ -57,7 +48,7 @@ record BaselineSearch(
   Optional<GateBaseline> find(String wanted) {
     List<Path> pinned = pinned(wanted);
     if (!pinned.isEmpty()) {
-      return chosen(pinned.stream().flatMap(of -> load(wanted, of).stream()).toList());
+      return chosen(withoutCopies(pinned.stream().flatMap(of -> load(wanted, of).stream())));
     }
     Path named = Path.of(wanted);
     if (!Files.exists(named)) {
@@ -66,7 +57,7 @@ record BaselineSearch(
     if (!Files.isDirectory(named) || Files.exists(named.resolve(ResultStore.RUN_JSON))) {
       return chosen(List.of(ResultFiles.load(named)));
     }
-    return isBuildOfPair() ? ofBuild(named) : ofEarlier(earlier(named, skipped));
+    return isBuildOfPair() ? ofBuild(named) : ofEarlier(named, StoredResult.in(named, skipped));
   }
 
   private List<Path> pinned(String name) {
@@ -89,6 +80,16 @@ record BaselineSearch(
     return Optional.of(ResultFiles.load(pinned));
   }
 
+  /** Copies would shrink the spread. Of results that share runs, the latest has them all. */
+  private static List<BenchResult> withoutCopies(Stream<BenchResult> results) {
+    Set<Measurement> measurements = new HashSet<>();
+    Set<String> origins = new HashSet<>();
+    return results
+        .sorted(Comparator.comparing(BenchResult::endedAt).reversed())
+        .filter(one -> measurements.add(Measurement.of(one)) && origins.add(one.originId()))
+        .toList();
+  }
+
   /** Adds earlier results if the chosen ones are too few to estimate the spread. */
   private Optional<GateBaseline> chosen(List<BenchResult> results) {
     if (results.isEmpty()) {
@@ -96,21 +97,37 @@ record BaselineSearch(
     }
     boolean enough =
         spreadGiven || results.size() >= StartSpread.LEAST_RESULTS || isPartner(results);
-    List<BenchResult> others =
-        enough
+    // only the other results show whether an existing cluster is created for each run
+    List<StoredResult> earlier =
+        enough && !result.environment().existingCluster()
             ? List.of()
-            : lastGood(ofOneSide(earlier(resultsFolder, why -> {})), 0, why -> {}, other -> {})
-                .stream()
+            : earlier(StoredResult.in(resultsFolder, why -> {}));
+    ComparableResults comparable = comparableAmong(earlier);
+    List<BenchResult> others =
+        (enough ? List.<StoredResult>of() : ofOneSide(earlier, comparable))
+            .stream()
+                .flatMap(one -> comparable.load(one, why -> {}).stream())
+                .limit(last)
                 .filter(
-                    of ->
+                    other ->
                         results.stream()
-                            .noneMatch(chosen -> chosen.originId().equals(of.originId())))
+                            .noneMatch(
+                                one ->
+                                    one.originId().equals(other.originId())
+                                        || Measurement.of(one).equals(Measurement.of(other))))
                 .toList();
     return Optional.of(
         new GateBaseline(
             results.stream().map(one -> EarlierImports.withTargetsOf(result, one)).toList(),
-            others,
-            List.of()));
+            new GateBaseline.Fixed(others),
+            comparable.setups()));
+  }
+
+  private ComparableResults comparableAmong(List<StoredResult> earlier) {
+    return new ComparableResults(
+        result,
+        SetupDifferences.among(earlier.stream().map(StoredResult::summary).toList()),
+        ignoreFingerprint);
   }
 
   /** The sides of a pair are compared by their runs, so a long history need not be read. */
@@ -129,16 +146,16 @@ record BaselineSearch(
   }
 
   private Optional<GateBaseline> ofBuild(Path folder) {
-    List<Path> all = results(folder);
+    List<Path> all = StoredResult.directories(folder);
     Optional<Path> recorded =
         result.profile().pairSide().flatMap(side -> withName(all, side.partner()));
     if (recorded.isPresent()) {
       return chosen(List.of(ResultFiles.load(recorded.get())));
     }
-    List<Earlier> earlier = earlier(folder, skipped);
+    List<StoredResult> stored = StoredResult.in(folder, skipped);
     // a reference that was renamed, or that no side records, shows by its time
     Optional<BenchResult> newest =
-        earlier.stream()
+        earlier(stored).stream()
             .filter(one -> one.isSide(PairSides.REFERENCE))
             .filter(one -> one.summary().profile().name().equals(result.profile().name()))
             .findFirst()
@@ -151,7 +168,7 @@ record BaselineSearch(
       skipped.accept("the reference that was measured with " + result.id() + " is missing");
       return Optional.empty();
     }
-    return ofEarlier(earlier);
+    return ofEarlier(folder, stored);
   }
 
   private static Optional<Path> withName(List<Path> results, String name) {
@@ -162,7 +179,7 @@ record BaselineSearch(
    * Keeps one side of all pairs, because two builds in one baseline widen its usual range. That is
    * the result's own side or else the build, unless only another side is comparable.
    */
-  private List<Earlier> ofOneSide(List<Earlier> earlier) {
+  private List<StoredResult> ofOneSide(List<StoredResult> earlier, ComparableResults comparable) {
     int own = PairSides.index(result).orElse(PairSides.FIRST_BUILD);
     List<Integer> sides =
         earlier.stream()
@@ -179,8 +196,7 @@ record BaselineSearch(
                 side ->
                     earlier.stream()
                         .anyMatch(
-                            one ->
-                                one.isSide(side) && good(one, why -> {}, other -> {}).isPresent()))
+                            one -> one.isSide(side) && comparable.load(one, why -> {}).isPresent()))
             .findFirst()
             .orElse(sides.get(0));
     return earlier.stream()
@@ -188,135 +204,59 @@ record BaselineSearch(
         .toList();
   }
 
-  private Optional<GateBaseline> ofEarlier(List<Earlier> newestFirst) {
-    List<Earlier> earlier = ofOneSide(newestFirst);
-    // a step to another cluster's level is no change of this one's
-    Set<String> otherSetups = new HashSet<>();
-    List<BenchResult> good =
-        lastGood(
-            earlier,
-            SPARES,
-            skipped,
-            other -> {
-              if (!SetupDifferences.between(other, result).isEmpty()) {
-                otherSetups.add(other.id());
-              }
-            });
-    int newest = Math.min(last, good.size());
-    return good.isEmpty()
+  /** Reads the newest usable results. The older ones are read one at a time, when needed. */
+  private Optional<GateBaseline> ofEarlier(Path folder, List<StoredResult> stored) {
+    Set<String> accepted = accepted(folder, stored);
+    List<StoredResult> earlier = earlier(stored);
+    ComparableResults comparable = comparableAmong(earlier);
+    List<BenchResult> newest = new ArrayList<>();
+    List<GateBaseline.Older> older = new ArrayList<>();
+    for (StoredResult one : ofOneSide(earlier, comparable)) {
+      if (newest.size() < last) {
+        comparable.load(one, skipped).ifPresent(newest::add);
+      } else if (comparable.mayBeUsable(one.summary())) {
+        older.add(
+            new GateBaseline.Older(one.summary().id(), () -> comparable.load(one, why -> {})));
+      }
+    }
+    return newest.isEmpty()
         ? Optional.empty()
         : Optional.of(
             new GateBaseline(
-                good.subList(0, newest),
-                good.subList(newest, good.size()),
-                earlier.stream()
-                    .map(Earlier::summary)
-                    .filter(other -> other.kind() == result.kind())
-                    .filter(other -> !otherSetups.contains(other.id()))
-                    .filter(other -> other.profile().stops().isEmpty())
-                    .distinct()
-                    .toList()));
+                newest,
+                new GateBaseline.Folder(Lists.reverse(older), accepted),
+                comparable.setups()));
   }
 
-  private List<BenchResult> lastGood(
-      List<Earlier> newestFirst,
-      int spares,
-      Consumer<String> onSkipped,
-      Consumer<BenchResult> onLoaded) {
-    List<BenchResult> good = new ArrayList<>();
-    for (Earlier earlier : newestFirst) {
-      if (good.size() - spares == last) {
-        break;
-      }
-      good(earlier, good.size() < last ? onSkipped : why -> {}, onLoaded).ifPresent(good::add);
-    }
-    return good;
+  /** The IDs of the accepted results, with those of their copies and continuations. */
+  private Set<String> accepted(Path folder, List<StoredResult> stored) {
+    Set<String> origins = Acceptance.stored(folder);
+    Set<Measurement> accepted =
+        stored.stream()
+            .filter(one -> origins.contains(one.summary().originId()))
+            .map(StoredResult::measurement)
+            .collect(Collectors.toSet());
+    return Stream.concat(
+            stored.stream()
+                .filter(one -> accepted.contains(one.measurement()))
+                .map(one -> one.summary().id()),
+            Stream.of(result.id()).filter(any -> accepted.contains(Measurement.of(result))))
+        .collect(Collectors.toSet());
   }
 
-  private record Earlier(Path path, ResultSummary summary) {
-    boolean isSide(int index) {
-      return PairSides.index(summary).equals(Optional.of(index));
-    }
-  }
-
-  /** Lists earlier results, newest first. Uses start times, as directories can be renamed. */
-  private List<Earlier> earlier(Path folder, Consumer<String> onSkipped) {
-    List<Earlier> earlier = new ArrayList<>();
-    for (Path candidate : results(folder)) {
-      try {
-        ResultSummary other = ResultStore.loadSummary(candidate);
-        if (!other.originId().equals(result.originId())
-            && other.startedAt().isBefore(result.startedAt())) {
-          earlier.add(new Earlier(candidate, other));
-        }
-      } catch (IOException e) {
-        onSkipped.accept(String.valueOf(e.getMessage()));
-      }
-    }
+  /** The earlier results, newest first. Uses start times, as directories can be renamed. */
+  private List<StoredResult> earlier(List<StoredResult> stored) {
+    List<StoredResult> earlier =
+        stored.stream()
+            .filter(one -> !one.summary().originId().equals(result.originId()))
+            .filter(one -> one.summary().startedAt().isBefore(result.startedAt()))
+            .toList();
     Set<String> superseded =
-        ResumedResults.supersededIds(earlier.stream().map(Earlier::summary).toList());
-    earlier.removeIf(of -> superseded.contains(of.summary().id()));
-    earlier.sort(Comparator.comparing((Earlier of) -> of.summary().startedAt()).reversed());
-    return earlier;
-  }
-
-  private static List<Path> results(Path folder) {
-    try (Stream<Path> all = Files.list(folder)) {
-      return all.filter(path -> Files.exists(path.resolve(ResultStore.RUN_JSON)))
-          .filter(path -> !LatestLink.is(path))
-          .sorted()
-          .toList();
-    } catch (IOException | UncheckedIOException e) {
-      throw new RunRefusedException("--baseline: cannot list " + folder + ": " + e.getMessage());
-    }
-  }
-
-  /** Loads a result if it is usable. Checks the summary first, which is cheaper to read. */
-  private Optional<BenchResult> good(
-      Earlier earlier, Consumer<String> onSkipped, Consumer<BenchResult> onLoaded) {
-    Optional<String> reason = rejection(earlier.summary());
-    if (reason.isEmpty()) {
-      try {
-        BenchResult other = EarlierImports.withTargetsOf(result, ResultStore.load(earlier.path()));
-        onLoaded.accept(other);
-        reason = rejection(other);
-        if (reason.isEmpty()) {
-          return Optional.of(other);
-        }
-      } catch (IOException e) {
-        onSkipped.accept(String.valueOf(e.getMessage()));
-        return Optional.empty();
-      }
-    }
-    reason.ifPresent(why -> onSkipped.accept(earlier.summary().id() + ": " + why));
-    return Optional.empty();
-  }
-
-  private Optional<String> rejection(ResultSummary other) {
-    if (other.kind() != result.kind()) {
-      return Optional.of("is " + other.kind().noun() + ", not " + result.kind().noun());
-    }
-    return other.profile().name().equals(result.profile().name())
-        ? ResumedStops.objection(other.profile())
-        : Optional.of("uses profile " + other.profile().name());
-  }
-
-  private Optional<String> rejection(BenchResult other) {
-    if (!other.valid()) {
-      return Optional.of("is incomplete or invalid");
-    }
-    List<Mismatch> mismatches =
-        new ArrayList<>(Fingerprint.of(other).mismatches(Fingerprint.of(result)));
-    mismatches.addAll(SetupDifferences.between(other, result));
-    MethodRevisions.KNOWN.between(other, result, result.scenarios()).ifPresent(mismatches::add);
-    return ignoreFingerprint || mismatches.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            mismatches.stream().map(BaselineSearch::describe).collect(Collectors.joining("; ")));
-  }
-
-  /** Describes a mismatch, omitting the unreadable workload hashes. */
-  private static String describe(Mismatch mismatch) {
-    return mismatch.name().equals(WORKLOAD) ? "different workload" : mismatch.text();
+        ResumedResults.supersededIds(earlier.stream().map(StoredResult::summary).toList());
+    Set<Measurement> seen = new HashSet<>();
+    return earlier.stream()
+        .filter(one -> !superseded.contains(one.summary().id()) && seen.add(one.measurement()))
+        .sorted(Comparator.comparing((StoredResult of) -> of.summary().startedAt()).reversed())
+        .toList();
   }
 }

@@ -54,6 +54,24 @@ public final class ResultFiles {
     return errors;
   }
 
+  /**
+   * Saves a result to a new directory in the folder, whose name becomes its ID there.
+   *
+   * @return the new directory
+   * @throws IOException if a file could not be written
+   */
+  public static Path keep(BenchResult result, Path folder, Consumer<String> warnings)
+      throws IOException {
+    try (ResultStore store =
+        ResultStore.create(folder, result.startedAt(), result.profile().name())) {
+      List<String> errors = write(result.withId(store.id()), store, warnings);
+      if (!errors.isEmpty()) {
+        throw new IOException(String.join(" ", errors));
+      }
+      return store.directory();
+    }
+  }
+
   /** The message for a result that could not be saved. */
   public static String notSaved(IOException cause) {
     return "cannot save the result: " + cause.getMessage();

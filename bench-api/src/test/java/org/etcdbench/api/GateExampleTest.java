@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScenarioResult;
@@ -76,6 +77,32 @@ class GateExampleTest {
     assertThat(slower.gate(EtcdBench.load(folder.resolve("latest")), 10).regression()).isTrue();
     puts(2, 0).gate(folder, 1).assertNoRegression();
     assertThatIllegalArgumentException().isThrownBy(() -> slower.gate(folder, 0));
+  }
+
+  @Test
+  void aLossFailsUntilItIsAccepted() {
+    IntStream.range(15, 20).forEach(days -> puts(2, days).keep(folder));
+    IntStream.range(3, 15).forEach(days -> puts(9.2, days).keep(folder));
+    Result slower = puts(9.2, 2);
+
+    assertThatThrownBy(slower.gate(folder)::assertNoRegression)
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContaining("result.accept(folder)");
+
+    slower.accept(folder);
+
+    slower.gate(folder).assertNoRegression();
+    puts(9.2, 1).gate(folder).assertNoRegression();
+    assertThat(puts(20, 0).gate(folder).regression()).isTrue();
+    assertThatIllegalArgumentException().isThrownBy(() -> slower.accept(folder.resolve("none")));
+  }
+
+  @Test
+  void aResultThatWasKeptFiveTimesIsOneEarlierResult() {
+    IntStream.range(0, 5).forEach(copy -> puts(2, 1).keep(folder));
+
+    assertThatThrownBy(puts(2, 0).gate(folder)::assertNoRegression)
+        .isInstanceOf(InconclusiveException.class);
   }
 
   private static Result puts(double meanMs, int daysAgo) {

@@ -3,15 +3,14 @@ package org.etcdbench.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ResultParts;
-import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
@@ -37,9 +36,6 @@ class SlowdownPropertiesTest {
     /** Exit codes 11 to 13. */
     UNDECIDED
   }
-
-  /** Summarizing a result takes longer than judging it. */
-  private final IdentityHashMap<BenchResult, ResultSummary> summaries = new IdentityHashMap<>();
 
   static Stream<Workload> workloads() {
     return Workload.all();
@@ -136,10 +132,9 @@ class SlowdownPropertiesTest {
   }
 
   /** Judges a result as {@code gate} does with a folder of these nights. */
-  private GateRunner.Answer judge(List<BenchResult> nights, BenchResult tonight) {
-    List<ResultSummary> history =
-        nights.stream().map(night -> summaries.computeIfAbsent(night, ResultSummary::of)).toList();
-    return GateRunner.DEFAULT.judge(tonight, new GateBaseline(nights, List.of(), history));
+  private static GateRunner.Answer judge(List<BenchResult> nights, BenchResult tonight) {
+    return GateRunner.DEFAULT.judge(
+        tonight, GateBaseline.ofFolder(nights, GateRunner.DEFAULT_LAST, Set.of()));
   }
 
   private static Job job(GateRunner.Answer answer) {

@@ -71,7 +71,7 @@ final class Commands {
         new Entry(ReportCommand.class, () -> new ReportCommand(with)),
         new Entry(CompareCommand.class, () -> new CompareCommand(with)),
         new Entry(PredictCommand.class, () -> new PredictCommand(with)),
-        new Entry(GateCommand.class, () -> new GateCommand(with.time())),
+        new Entry(GateCommand.class, () -> new GateCommand(with)),
         new Entry(TrendCommand.class, () -> new TrendCommand()),
         new Entry(ImportCommand.class, () -> new ImportCommand(with)),
         new Entry(DiagnoseCommand.class, () -> new DiagnoseCommand(with)),

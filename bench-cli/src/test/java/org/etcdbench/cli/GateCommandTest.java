@@ -197,7 +197,7 @@ class GateCommandTest {
     keep(5, put(5, 9));
     CliRun run = gate(results, after).endsWith(ExitCode.REGRESSION);
 
-    assertThat(run.out()).contains("with 2 results since 20260101T000000Z-quick");
+    assertThat(run.out()).contains("with 2 results from 20260101T000000Z-quick");
     assertThat(run.err())
         .contains(
             "# excluded from the baseline: " + bad.getFileName() + ": is incomplete or invalid")
@@ -213,7 +213,7 @@ class GateCommandTest {
     CliRun.runBare(pin.toArray(String[]::new)).endsWith(ExitCode.OK);
 
     assertThat(bare(Path.of("nightly"), keep(6, put(5, 2))).endsWith(ExitCode.REGRESSION).out())
-        .contains("with 5 results since 20260101T000000Z-quick");
+        .contains("with 5 results from 20260101T000000Z-quick");
   }
 
   @Test
@@ -274,7 +274,7 @@ class GateCommandTest {
   }
 
   @Test
-  void takesTheNewestOfAFolderWhateverTheirNames() throws IOException {
+  void ordersAFolderByTimeWhateverTheNames() throws IOException {
     Files.move(keep(1, put(5, 9)), results.resolve("zzz"));
     for (int day = 2; day <= 6; day++) {
       keep(day, put(5, 1.6 + 0.01 * day));
@@ -283,7 +283,7 @@ class GateCommandTest {
     LatestLink.pointTo(after);
 
     assertThat(bare(results, after, "--last=5").endsWith(ExitCode.REGRESSION).out())
-        .contains("with 5 results since 20260102T000000Z-quick");
+        .contains("with 5 results from 20260102T000000Z-quick");
     assertThat(
             bare(results, results.resolve("latest"), "--last=5")
                 .endsWith(ExitCode.REGRESSION)
@@ -399,7 +399,7 @@ class GateCommandTest {
         "--start-spread=6 | --start-spread: must be a percentage such as 5%",
         "--start-spread=0% | --start-spread: a spread must be > 0",
         "--last=4 | --last: must be at least 5, got: 4",
-        "--pin=x | specify either --baseline BASELINE or --pin NAME",
+        "--pin=x | specify either --baseline BASELINE, --accept or --pin NAME",
       })
   void refusesWhatItDoesNotUnderstand(String option, String message) throws IOException {
     Path before = keep(1, put(5, 1.6));

@@ -2,15 +2,14 @@ package org.etcdbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.etcdbench.cli.GentleNights.HEALTHY;
+import static org.etcdbench.cli.GentleNights.SLOW;
+import static org.etcdbench.cli.GentleNights.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -20,50 +19,28 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.HdrHistogram.Histogram;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.core.result.IterationResult;
-import org.etcdbench.core.result.Latency;
-import org.etcdbench.core.result.OpenSamples;
-import org.etcdbench.core.result.OutcomeResult;
-import org.etcdbench.core.result.ResultParts;
-import org.etcdbench.core.result.ResultSamples;
-import org.etcdbench.core.result.RunResult;
-import org.etcdbench.core.scenario.Arrival;
-import org.etcdbench.core.scenario.DriverKind;
-import org.etcdbench.core.scenario.Outcome;
-import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.testing.tier.QuickSystemTest;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A nightly job on one folder, with the gentle load: 3 runs of 500 writes at 50 writes/s. */
+/** A nightly job on one folder. */
 class GateNightsTest {
-  private static final Scenario GENTLE = OpenSamples.put(DriverKind.LEAN, 50, Arrival.CONSTANT);
-  private static final int REQUESTS = 500;
-
-  /** The medians of real nights on three local members, in ms. */
-  private static final double[] HEALTHY = {1.8, 1.77, 2.06, 2.15, 2.23, 1.94};
-
-  private static final double SLOW = 13.1;
-
   /** The whole first line, which is all that a job prints. */
   private static final Pattern NORMAL =
       Pattern.compile(
           "^INCONCLUSIVE: no regression found; a slowdown of (\\d+)% would be detected\\.\n");
 
   @TempDir private Path results;
-  private int nights;
+  private GentleNights nights;
 
-  @Test
-  void aSlowdownFailsForThreeNightsIsInconclusiveForTwoAndBecomesTheBaseline() throws IOException {
-    keep(HEALTHY);
-
-    assertThat(codes(SLOW, 13.4, 12.9, 13.2, 13.0, 13.3)).containsExactly(10, 10, 10, 11, 11, 0);
+  @BeforeEach
+  void startTheJob() {
+    nights = new GentleNights(results);
   }
 
   @Test
@@ -78,8 +55,8 @@ class GateNightsTest {
 
     assertThat(rows).hasSize(10);
     for (MatchResult row : rows) {
-      Path tonight = keep(Double.parseDouble(row.group(1)));
-      CliRun run = gate(tonight, "--json").endsWith(Integer.parseInt(row.group(3)));
+      Path tonight = nights.keep(Double.parseDouble(row.group(1)));
+      CliRun run = nights.gate(tonight, "--json").endsWith(Integer.parseInt(row.group(3)));
       JsonNode median = json(run).at("/figures/1");
       List<Integer> baseline = nightsIn(row.group(2));
       double levelMs =
@@ -104,19 +81,12 @@ class GateNightsTest {
   }
 
   @Test
-  void aSecondSlowdownFailsWhileTheFirstHasTooFewResults() throws IOException {
-    keep(HEALTHY);
-    keep(SLOW, 13.4, 12.9);
-
-    assertThat(codes(130, 131, 129)).containsExactly(10, 10, 10);
-  }
-
-  @Test
   void olderResultsReplaceOutliersInAShortBaseline() throws IOException {
-    keep(HEALTHY);
-    keep(2.0, 4.5, 4.6);
+    nights.keep(HEALTHY);
+    nights.keep(2.0, 4.5, 4.6);
 
-    JsonNode decision = json(gate(keep(4.4), "--last=5", "--json").endsWith(ExitCode.REGRESSION));
+    JsonNode decision =
+        json(nights.gate(nights.keep(4.4), "--last=5", "--json").endsWith(ExitCode.REGRESSION));
 
     assertThat(decision.get("baselines")).hasSize(5);
     assertThat(decision.get("outliers"))
@@ -126,18 +96,18 @@ class GateNightsTest {
 
   @Test
   void aBadNightAmongTheFirstFiveNeitherBlindsNorSuspendsTheCheck() throws IOException {
-    keep(1.8, SLOW, 2.06, 2.15, 1.94);
+    nights.keep(1.8, SLOW, 2.06, 2.15, 1.94);
 
-    assertThat(codes(2.0, 6.0)).containsExactly(0, 10);
+    assertThat(nights.codes(2.0, 6.0)).containsExactly(0, 10);
   }
 
   @Test
   void regressedNightsDoNotWidenTheSpreadOfAPinnedResult() throws IOException {
-    Path pinned = keep(1.9);
-    keep(HEALTHY);
+    Path pinned = nights.keep(1.9);
+    nights.keep(HEALTHY);
 
     for (int night = 0; night < 6; night++) {
-      String tonight = keep(SLOW + 0.1 * night).toString();
+      String tonight = nights.keep(SLOW + 0.1 * night).toString();
       CliRun.runBare("gate", "--baseline", pinned.toString(), tonight)
           .endsWith(ExitCode.REGRESSION);
     }
@@ -145,11 +115,14 @@ class GateNightsTest {
 
   @Test
   void theAddedLatenciesTakeTheirOwnTolerances() throws IOException {
-    keep(HEALTHY);
-    Path slow = keep(SLOW);
+    nights.keep(HEALTHY);
+    Path slow = nights.keep(SLOW);
 
     JsonNode decision =
-        json(gate(slow, "--json", "--tolerance=latency.p50=900%").endsWith(ExitCode.REGRESSION));
+        json(
+            nights
+                .gate(slow, "--json", "--tolerance=latency.p50=900%")
+                .endsWith(ExitCode.REGRESSION));
 
     assertThat(decision.get("figures"))
         .map(figure -> figure.get("metric").asText() + " " + figure.get("verdict").asText())
@@ -158,29 +131,33 @@ class GateNightsTest {
 
   @Test
   void throughputAloneDoesNotCheckATestAtAFixedRate() throws IOException {
-    keep(HEALTHY);
-    Path slow = keep(SLOW);
+    nights.keep(HEALTHY);
+    Path slow = nights.keep(SLOW);
     Path xml = results.resolve("gate.xml");
 
-    assertThat(gate(slow, "--metrics=qps", "--junit=" + xml).endsWith(ExitCode.INCONCLUSIVE).out())
+    assertThat(
+            nights
+                .gate(slow, "--metrics=qps", "--junit=" + xml)
+                .endsWith(ExitCode.INCONCLUSIVE)
+                .out())
         .startsWith("INCONCLUSIVE: 1 test not checked");
     assertThat(xml).content().contains("skipped=\"1\"");
-    assertThat(json(gate(slow, "--metrics=qps", "--json")).get("unchecked")).hasSize(1);
+    assertThat(json(nights.gate(slow, "--metrics=qps", "--json")).get("unchecked")).hasSize(1);
   }
 
   @Test
   void aDoublingThatNoisyNightsCannotConfirmDoesNotPass() throws IOException {
-    keep(1.0, 4.0, 1.5, 3.0, 2.0);
+    nights.keep(1.0, 4.0, 1.5, 3.0, 2.0);
 
-    assertThat(codes(6.0)).containsExactly(ExitCode.INCONCLUSIVE);
+    assertThat(nights.codes(6.0)).containsExactly(ExitCode.INCONCLUSIVE);
   }
 
   @Test
   void theFastestNightReadsAsNormalAndPassesWithTheSuggestedTolerances() throws IOException {
-    keep(HEALTHY);
-    Path fastest = keep(1.75);
+    nights.keep(HEALTHY);
+    Path fastest = nights.keep(1.75);
 
-    String out = gate(fastest).endsWith(ExitCode.OK).out();
+    String out = nights.gate(fastest).endsWith(ExitCode.OK).out();
     String[] suggested =
         Pattern.compile("--tolerance=\\S+%")
             .matcher(out)
@@ -190,18 +167,20 @@ class GateNightsTest {
 
     assertThat(out).containsPattern(NORMAL).contains("1.750 ms", "1.770 to 2.230 ms");
     assertThat(suggested).hasSize(2);
-    assertThat(gate(fastest, suggested).out()).startsWith("PASS");
-    gate(keep(SLOW), suggested).endsWith(ExitCode.REGRESSION);
+    assertThat(nights.gate(fastest, suggested).out()).startsWith("PASS");
+    nights.gate(nights.keep(SLOW), suggested).endsWith(ExitCode.REGRESSION);
   }
 
   @Test
   void aNightThatFailsTheJobNeverReadsAsNormal() throws IOException {
-    Path fifth = keep(1.8, 1.77, 2.06, 2.15, 2.0);
+    Path fifth = nights.keep(1.8, 1.77, 2.06, 2.15, 2.0);
     Path markdown = results.resolve("gate.md");
 
-    assertThat(gate(fifth).endsWith(ExitCode.INCONCLUSIVE).out()).doesNotContainPattern(NORMAL);
+    assertThat(nights.gate(fifth).endsWith(ExitCode.INCONCLUSIVE).out())
+        .doesNotContainPattern(NORMAL);
     assertThat(
-            gate(keep(2.0), "--fail-on-inconclusive", "--markdown=" + markdown)
+            nights
+                .gate(nights.keep(2.0), "--fail-on-inconclusive", "--markdown=" + markdown)
                 .endsWith(ExitCode.INCONCLUSIVE)
                 .out())
         .doesNotContainPattern(NORMAL);
@@ -213,11 +192,12 @@ class GateNightsTest {
   void theFirstLineTheTableAndTheJsonAgreeOnEveryNight() throws IOException {
     Random random = new Random(115);
     Set<String> seen = new HashSet<>();
-    keep(HEALTHY);
+    nights.keep(HEALTHY);
     for (int night = 0; night < 24; night++) {
-      Path tonight = keep((night % 8 == 7 ? SLOW : 2) * Math.exp(0.12 * random.nextGaussian()));
-      CliRun text = gate(tonight);
-      JsonNode decision = json(gate(tonight, "--json"));
+      Path tonight =
+          nights.keep((night % 8 == 7 ? SLOW : 2) * Math.exp(0.12 * random.nextGaussian()));
+      CliRun text = nights.gate(tonight);
+      JsonNode decision = json(nights.gate(tonight, "--json"));
       JsonNode median = decision.at("/figures/1");
       String verdict = decision.get("verdict").asText();
       boolean unusual =
@@ -250,66 +230,21 @@ class GateNightsTest {
   @CsvSource({"2.0, false", "2.28, false", "2.65, true", "1.4, false"})
   void aSuspiciousNightExitsWithElevenAndIsMarkedInEveryFormat(double medianMs, boolean suspicious)
       throws IOException {
-    keep(HEALTHY);
-    Path tonight = keep(medianMs);
+    nights.keep(HEALTHY);
+    Path tonight = nights.keep(medianMs);
     Path junit = results.resolve("gate.xml");
 
     CliRun text =
-        gate(tonight, "--junit", junit.toString())
+        nights
+            .gate(tonight, "--junit", junit.toString())
             .endsWith(suspicious ? ExitCode.INCONCLUSIVE : ExitCode.OK);
 
     assertThat(text.out().startsWith("INCONCLUSIVE: suspicious; ")).isEqualTo(suspicious);
     assertThat(Files.readString(junit).contains("name=\"Suspicious\" value=\"true\""))
         .isEqualTo(suspicious);
-    JsonNode decision = json(gate(tonight, "--json"));
+    JsonNode decision = json(nights.gate(tonight, "--json"));
     assertThat(decision.get("suspicious").asBoolean()).isEqualTo(suspicious);
     assertThat(decision.get("suspected_factor").asDouble(medianMs / 1.98))
         .isCloseTo(medianMs / 1.98, within(0.02));
-  }
-
-  private List<Integer> codes(double... mediansMs) throws IOException {
-    List<Integer> codes = new ArrayList<>();
-    for (double medianMs : mediansMs) {
-      codes.add(gate(keep(medianMs)).code());
-    }
-    return codes;
-  }
-
-  private CliRun gate(Path result, String... options) {
-    return CliRun.runBare(
-        Stream.concat(
-                Stream.of("gate", "--baseline", results.toString(), result.toString()),
-                Stream.of(options))
-            .toArray(String[]::new));
-  }
-
-  private static JsonNode json(CliRun run) throws IOException {
-    return new ObjectMapper().readTree(run.out());
-  }
-
-  /** Saves the next nights, and returns the last. */
-  private Path keep(double... mediansMs) throws IOException {
-    Path last = results;
-    for (double medianMs : mediansMs) {
-      ResultSamples samples = new ResultSamples();
-      List<RunResult> runs =
-          IntStream.rangeClosed(1, 3)
-              .mapToObj(run -> samples.run(run, List.of(iteration(medianMs * (0.98 + 0.01 * run)))))
-              .toList();
-      Instant night = Instant.parse("2026-01-01T00:00:00Z").plus(Duration.ofDays(nights++));
-      last = KeptResults.keep(results, night.toString(), samples.row(GENTLE, runs).build());
-    }
-    return last;
-  }
-
-  private static IterationResult iteration(double medianMs) {
-    long ns = Math.round(medianMs * 1e6);
-    Histogram histogram = Latency.newHistogram();
-    histogram.recordValueWithCount(ns, REQUESTS);
-    Latency latency = Latency.of(histogram, ns * REQUESTS, ns, ns);
-    return ResultParts.iteration(
-            Duration.ofSeconds(10).toNanos(),
-            List.of(new OutcomeResult(Outcome.OK, latency, latency, null)))
-        .build();
   }
 }

@@ -70,7 +70,7 @@ final class Judgments {
   private static int ofGateText(String text) {
     String first = text.lines().findFirst().orElseThrow();
     boolean ordinary =
-        text.contains("results since")
+        text.contains("results from")
             && first.matches("INCONCLUSIVE: (no regression found|\\d+ of .* tolerance allows).*");
     return code(
         first.matches("(REGRESSION|TARGET MISSED):.*"), !first.startsWith("PASS") && !ordinary);

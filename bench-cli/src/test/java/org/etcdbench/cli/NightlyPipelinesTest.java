@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import com.google.common.io.MoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -127,11 +128,11 @@ class NightlyPipelinesTest {
   @ParameterizedTest
   @CsvSource({
     "'', 0, 0, 0, 0",
-    "'', 0, 10, 0, 1",
+    "'', 0, 10, 10, 0",
     "'', 2, 0, 2, 0",
     "'', 10, 0, 10, 0",
     "'', 11, 0, 0, 1",
-    "'', 11, 10, 0, 2",
+    "'', 11, 10, 10, 0",
     "'', 12, 0, 0, 1",
     "'', 13, 0, 13, 0",
     "v1, 0, 0, 0, 0",
@@ -139,7 +140,7 @@ class NightlyPipelinesTest {
     "v1, 11, 0, 11, 0",
     "v1, 12, 0, 12, 0"
   })
-  void theWorkflowFailsAnUndecidedPairAndWarnsOfAnUndecidedNightOrALastingLoss(
+  void theWorkflowFailsAnUndecidedPairOrALastingLossAndWarnsOfAnUndecidedNight(
       String reference, int gateCode, int trendCode, int jobCode, int warnings) throws Exception {
     List<String> steps = steps(Pipeline.WORKFLOW);
     tonight(1);
@@ -217,8 +218,33 @@ class NightlyPipelinesTest {
 
     assertThat(night(steps)).isZero();
     assertThat(shell.read("gate.xml")).contains(last.getFileName().toString(), "20260105T020000Z");
-    assertThat(shell.read("log")).contains("with 5 results since").doesNotContain("::warning");
+    assertThat(shell.read("log")).contains("with 5 results from").doesNotContain("::warning");
     assertThat(Repo.list(directory.resolve(HISTORY))).hasSize(6);
+  }
+
+  @ParameterizedTest
+  @EnumSource(Pipeline.class)
+  @Timeout(value = 300, unit = TimeUnit.SECONDS)
+  @QuickSystemTest
+  void aLossNamesItsResultOutsideTheWorkspaceAndPassesOnceThatIsAccepted(Pipeline pipeline)
+      throws Exception {
+    List<String> steps = steps(pipeline);
+    for (int night = 1; night <= 5; night++) {
+      BenchResult fast = new ResultSamples().row(ResultSamples.put(3), 5, 0.4).build();
+      KeptResults.keep(directory.resolve(HISTORY), time(night), fast);
+    }
+    String slow = tonight(6).getFileName().toString();
+    shell.set("REFERENCE", "").launcher(shell.replay(0) + JobShell.product());
+
+    assertThat(night(steps)).isEqualTo(ExitCode.REGRESSION);
+    assertThat(shell.read("log"))
+        .contains(" gate --accept " + directory.resolve(HISTORY).resolve(slow) + "\n");
+
+    MoreFiles.deleteRecursively(directory.resolve("tonight"));
+    tonight(7);
+    shell.set("ACCEPT", slow);
+
+    assertThat(night(steps)).isZero();
   }
 
   /** Returns the step Build, in a workspace with Go 1.24.1 whose reference has Go 1.22.7. */
@@ -253,7 +279,7 @@ class NightlyPipelinesTest {
         .matcher(text)
         .results()
         .forEach(found -> shell.set(found.group(1), found.group(2)));
-    shell.set("RESULTS", directory.resolve(HISTORY).toString()).set("P_VALUE", "0.001");
+    shell.set("RESULTS", directory.resolve(HISTORY).toString());
     // Groovy would interpret a backslash
     assertThat(text).doesNotContain("\\");
     return SH.matcher(text).results().map(found -> found.group(1)).toList();

@@ -65,15 +65,16 @@ class NightlyTest {
 
   @ParameterizedTest
   @CsvSource({
-    "0, PASS., 0, ''",
-    "0, PASS., 10, lasting loss in the last 14 results",
-    "11, INCONCLUSIVE: suspicious., 0, INCONCLUSIVE: suspicious",
-    "11, INCONCLUSIVE: suspicious., 10, INCONCLUSIVE: suspicious; lasting loss in the last 14 results",
-    "10, REGRESSION: 1 of 2., 0, REGRESSION: 1 of 2",
-    "10, '', 0, a target was missed"
+    "0, PASS., 0, 0, ''",
+    "0, PASS., 10, 10, lasting loss",
+    "11, INCONCLUSIVE: suspicious., 0, 11, INCONCLUSIVE: suspicious",
+    "11, INCONCLUSIVE: suspicious., 10, 10, lasting loss; INCONCLUSIVE: suspicious",
+    "12, '', 10, 10, lasting loss; not comparable with the baseline",
+    "10, REGRESSION: 1 of 2., 0, 10, REGRESSION: 1 of 2",
+    "10, '', 0, 10, a target was missed"
   })
-  void aNightSendsAtMostOneMailAndExitsWithTheCodeOfGate(
-      int gateCode, String decision, int trendCode, String subject) throws Exception {
+  void aNightSendsAtMostOneMailAndFailsOnALastingLoss(
+      int gateCode, String decision, int trendCode, int jobCode, String subject) throws Exception {
     for (int night = 0; night <= NIGHTS_BEFORE; night++) {
       Files.createFile(
           Files.createDirectories(directory.resolve("results/" + night)).resolve("run.json"));
@@ -86,10 +87,10 @@ class NightlyTest {
         esac"""
             .formatted(decision, gateCode, trendCode));
 
-    assertThat(night()).isEqualTo(gateCode);
+    assertThat(night()).isEqualTo(jobCode);
     assertThat(shell.read("subjects"))
         .isEqualTo(subject.isEmpty() ? "" : "etcd-bench: " + subject + "\n");
-    assertThat(shell.calls()).last().asString().contains(gateCode == 11 ? " 0.001 " : " 0.0001 ");
+    assertThat(shell.calls()).noneMatch(call -> call.contains("--last"));
     shell.calls().forEach(call -> DocsTest.commandLine().parseArgs(call.split(" ", -1)));
   }
 

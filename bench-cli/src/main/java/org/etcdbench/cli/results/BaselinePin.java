@@ -3,14 +3,13 @@ package org.etcdbench.cli.results;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.Messages;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.Baselines;
-import org.etcdbench.report.compare.ResumedStops;
+import org.etcdbench.runner.Acceptance;
 import org.etcdbench.runner.ResultFiles;
 
 /**
@@ -33,7 +32,8 @@ record BaselinePin(String name, List<Path> paths, Messages messages) {
     List<BenchResult> results = paths.stream().map(ResultFiles::load).toList();
     List<String> bad =
         results.stream()
-            .flatMap(result -> objection(result).map(why -> result.id() + " " + why).stream())
+            .flatMap(
+                result -> Acceptance.objection(result).map(why -> result.id() + " " + why).stream())
             .toList();
     if (!bad.isEmpty()) {
       bad.forEach(problem -> messages.err().println(problem + ", so it cannot be a baseline"));
@@ -56,6 +56,8 @@ record BaselinePin(String name, List<Path> paths, Messages messages) {
       throw new UsageException("--pin: the results must be in the same directory");
     }
     List<String> names = places.stream().map(ResultLocation::name).distinct().sorted().toList();
+    // a damaged file is bad input, unlike a failure to write it
+    Acceptance.stored(places.get(0).folder());
     try {
       new Baselines(places.get(0).folder()).pin(name, names);
     } catch (IOException e) {
@@ -63,11 +65,5 @@ record BaselinePin(String name, List<Path> paths, Messages messages) {
     }
     messages.progress("Baseline \"" + name + "\" set to " + String.join(", ", names));
     return ExitCode.OK;
-  }
-
-  private static Optional<String> objection(BenchResult result) {
-    return result.valid()
-        ? ResumedStops.objection(result.profile())
-        : Optional.of("is incomplete or invalid");
   }
 }

@@ -10,13 +10,13 @@ import org.etcdbench.cli.console.DocumentPrinter;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.Messages;
 import org.etcdbench.cli.console.SideFiles;
+import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.help.Usage;
 import org.etcdbench.cli.help.Usage.Exit;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.time.Time;
 import org.etcdbench.report.compare.RowPattern;
 import org.etcdbench.report.doc.Document;
 import org.etcdbench.report.gate.GateAnswer;
@@ -46,10 +46,12 @@ import picocli.CommandLine.Spec;
 @Usage(
     examples = {
       "etcd-bench gate --baseline results results/latest",
+      "etcd-bench gate --accept results/latest",
       "etcd-bench gate --pin release results/latest"
     },
     commonOptions = {
       "--baseline",
+      "--accept",
       "--pin",
       "--tolerance",
       "--metrics",
@@ -74,7 +76,7 @@ import picocli.CommandLine.Spec;
       @Exit(code = ExitCode.INVALID, meaning = "Invalid result")
     })
 public final class GateCommand implements Callable<Integer> {
-  private final Time time;
+  private final Surroundings surroundings;
 
   @Spec private CommandSpec spec;
   @Mixin private GateRuleOptions rules;
@@ -93,8 +95,14 @@ public final class GateCommand implements Callable<Integer> {
       names = "--baseline",
       paramLabel = "BASELINE",
       description =
-          "Baseline to compare with: a result directory, a name created with --pin, or a directory of results. From a directory of results, the most recent earlier ones that are complete, valid and comparable are used (see --last), or the reference of a pair, if the directory has it.")
+          "Baseline to compare with: a result directory, a name created with --pin, or a directory of results. In a directory of results, the baseline is the first comparable ones since the last improvement or accepted loss (see --last), or the reference of a pair, if the directory has it.")
   private @Nullable String baseline;
+
+  @Option(
+      names = "--accept",
+      description =
+          "Accept the loss of the specified result, so that the results at its level become the baseline. This is saved in baselines.json next to the result. With --baseline, it is saved in that directory, which also gets the result if it lacks it.")
+  private boolean accept;
 
   @Option(
       names = "--pin",
@@ -117,20 +125,16 @@ public final class GateCommand implements Callable<Integer> {
 
   @Mixin private JsonOption json;
 
-  public GateCommand() {
-    this(Time.SYSTEM);
-  }
-
-  public GateCommand(Time time) {
-    this.time = time;
+  public GateCommand(Surroundings surroundings) {
+    this.surroundings = surroundings;
   }
 
   @Override
   public Integer call() {
     GateRules asked = rules.rules();
     List<RowPattern> patterns = rows.patterns();
-    if ((pin == null) == (baseline == null)) {
-      throw new UsageException("specify either --baseline BASELINE or --pin NAME");
+    if ((pin != null) == (baseline != null || accept)) {
+      throw new UsageException("specify either --baseline BASELINE, --accept or --pin NAME");
     }
     StartSpreads spreads = starts.spreads();
     int last = starts.last();
@@ -143,6 +147,9 @@ public final class GateCommand implements Callable<Integer> {
           "specify exactly one result (only --pin accepts several), got: " + paths.size());
     }
     Path path = paths.get(0);
+    if (accept) {
+      return new AcceptedLoss(path, baseline).accept(Messages.of(spec));
+    }
     SideFiles side = new SideFiles(spec.commandLine().getErr());
     try {
       return judge(path, new GateRunner(asked, spreads, patterns, last, ignoreFingerprint), side);
@@ -154,7 +161,7 @@ public final class GateCommand implements Callable<Integer> {
               GateRefusal.Kind.INVALID,
               "unusable input",
               List.of(String.valueOf(e.getMessage())));
-      files.write(refusal, time.now(), side);
+      files.write(refusal, surroundings.time().now(), side);
       throw e;
     }
   }
@@ -173,7 +180,7 @@ public final class GateCommand implements Callable<Integer> {
             line -> Messages.of(spec).progress("excluded from the baseline: " + line));
     if (answer instanceof GateRunner.Answer.Decided decided) {
       decided.warnings().forEach(this::warn);
-      return side.code(decide(decided, result, side));
+      return side.code(decide(decided, path, result, side));
     }
     return side.code(refuse(((GateRunner.Answer.Refused) answer).refusal(), result, side));
   }
@@ -189,9 +196,15 @@ public final class GateCommand implements Callable<Integer> {
     };
   }
 
-  private int decide(GateRunner.Answer.Decided decided, BenchResult result, SideFiles side) {
+  private int decide(
+      GateRunner.Answer.Decided decided, Path path, BenchResult result, SideFiles side) {
     GateAnswer answer = new GateAnswer(decided.report(), Targets.of(result), failOnInconclusive);
-    Document document = GateView.of(answer, decided.results());
+    Document document =
+        GateView.of(
+            answer,
+            decided.results(),
+            () ->
+                new AcceptedLoss(path, baseline).command(surroundings.screen().program(), result));
     print(answer, document);
     spec.commandLine().getOut().flush();
     files.write(answer, document, result, side);

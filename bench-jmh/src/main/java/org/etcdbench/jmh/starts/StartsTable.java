@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.RowLabels;
 import org.etcdbench.report.gate.Gate;
@@ -27,19 +26,16 @@ import org.etcdbench.report.stats.StartSpread;
 /** Counts gate verdicts on identical runs, where any regression or improvement is a false alarm. */
 final class StartsTable {
   private static final int LAST = 10;
-  private static final int SPARES = 3;
   private static final double PERCENT = 100;
   private static final GateRules RULES =
       new GateRules(
           GateRules.DEFAULT_METRICS, Tolerances.parse(List.of()), GateRules.DEFAULT_MAX_ERROR_RATE);
 
   private final List<BenchResult> results;
-  private final List<ResultSummary> summaries;
 
   /** Expects the results in chronological order. */
   StartsTable(List<BenchResult> all) {
     this.results = all.stream().filter(BenchResult::valid).toList();
-    this.summaries = results.stream().map(ResultSummary::of).toList();
   }
 
   void write() {
@@ -56,13 +52,7 @@ final class StartsTable {
   }
 
   private GateReport byResults(int place) {
-    // as from a folder: older results replace outliers, and all are searched for lasting changes
-    int oldest = Math.max(0, place - LAST);
-    GateBaseline baseline =
-        new GateBaseline(
-            results.subList(oldest, place),
-            results.subList(Math.max(0, oldest - SPARES), oldest),
-            summaries.subList(0, place));
+    GateBaseline baseline = GateBaseline.ofFolder(results.subList(0, place), LAST, Set.of());
     return new ResultGate(baseline, results.get(place), RULES, StartSpreads.MEASURED, List.of())
         .judge();
   }

@@ -93,14 +93,14 @@ public final class Comparability {
    * The differences beyond the fingerprint that keep the first result from being the baseline of
    * the others. They do not prevent a comparison of results that the user has chosen.
    */
-  public List<String> baselineObjections() {
+  public List<String> baselineObjections(SetupDifferences setups) {
     BenchResult first = results.get(0);
     return results.stream()
         .skip(1)
         .flatMap(
             other ->
                 Stream.concat(
-                    SetupDifferences.between(first, other).stream().map(Mismatch::text),
+                    setups.of(first, other).stream().map(Mismatch::text),
                     otherMethod(first, other).stream()))
         .toList();
   }

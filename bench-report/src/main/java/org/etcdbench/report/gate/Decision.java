@@ -8,6 +8,24 @@ package org.etcdbench.report.gate;
  * @param reason a short phrase that explains the verdict
  */
 record Decision(GateVerdict verdict, String reason) {
+  private static final Decision ACCEPTED = new Decision(GateVerdict.PASS, "accepted");
+  private static final Decision STILL_WORSE = new Decision(GateVerdict.REGRESSION, "still worse");
+
+  /**
+   * Judges one metric by earlier results.
+   *
+   * @param p the p-value, adjusted for multiple comparisons
+   * @param continuesLoss whether an earlier result failed, and this one has not recovered
+   * @param accepted whether the user has accepted this result
+   */
+  static Decision onResult(Candidate candidate, double p, boolean continuesLoss, boolean accepted) {
+    Decision alone = on(candidate, p, "may be restart noise");
+    return switch (alone.verdict()) {
+      case PASS, IMPROVEMENT -> alone;
+      case REGRESSION -> accepted ? ACCEPTED : alone;
+      case INCONCLUSIVE -> accepted ? ACCEPTED : continuesLoss ? STILL_WORSE : alone;
+    };
+  }
 
   /**
    * Judges one metric.

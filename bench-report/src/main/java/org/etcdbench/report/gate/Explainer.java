@@ -40,6 +40,10 @@ import org.etcdbench.report.util.Texts;
 record Explainer(
     GatedRow row, List<ScenarioResult> baselines, ScenarioResult now, boolean interleaved) {
 
+  /** Regressions first, and then the figure that is furthest beyond its tolerance. */
+  static final Comparator<GatedFigure> WORST_FIRST =
+      Comparator.comparing(Explainer::failed).thenComparingDouble(Explainer::excess).reversed();
+
   /** About 10 figures are tested, so that one in ten explanations lists one by chance. */
   private static final double ALPHA = 0.01;
 
@@ -92,11 +96,8 @@ record Explainer(
   static List<GateExplanation> explain(List<Explainer> tests, List<GatedFigure> figures) {
     Map<GatedRow, List<GatedFigure>> worse = new LinkedHashMap<>();
     figures.stream()
-        .filter(figure -> excess(figure) > 1)
-        .sorted(
-            Comparator.comparing(Explainer::failed)
-                .thenComparingDouble(Explainer::excess)
-                .reversed())
+        .filter(Explainer::isWorse)
+        .sorted(WORST_FIRST)
         .forEach(
             one -> worse.computeIfAbsent(one.candidate().row(), row -> new ArrayList<>()).add(one));
     Map<GatedRow, List<Explainer>> byRow = Groups.by(tests, Explainer::row);
@@ -109,6 +110,11 @@ record Explainer(
                 .filter(one -> failed(own.get(0)) || one.cause() != Cause.OTHER)
                 .ifPresent(explanations::add));
     return explanations;
+  }
+
+  /** Whether the estimate is worse than the tolerance allows. */
+  static boolean isWorse(GatedFigure figure) {
+    return excess(figure) > 1;
   }
 
   private static boolean failed(GatedFigure figure) {

@@ -3,6 +3,7 @@ package org.etcdbench.report.gate;
 import com.google.common.math.Quantiles;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.etcdbench.report.stats.Sample;
 import org.etcdbench.report.stats.StartSpread;
 
@@ -22,6 +23,18 @@ final class FarResults {
   private static final double MIN_FACTOR = 1.25;
 
   private FarResults() {}
+
+  /**
+   * The far ones among as few of the first results as show any. They are fewer than a baseline, so
+   * later results never outvote one that could already fail them.
+   */
+  static List<Observation> amongFirst(List<Observation> all, double tolerance) {
+    return IntStream.rangeClosed(MIN_KEPT + 1, Math.min(all.size(), 2 * MIN_KEPT + 1))
+        .mapToObj(count -> among(all.subList(0, count), tolerance))
+        .filter(far -> !far.isEmpty())
+        .findFirst()
+        .orElse(List.of());
+  }
 
   /** Returns fewer than half of the results. */
   static List<Observation> among(List<Observation> all, double tolerance) {

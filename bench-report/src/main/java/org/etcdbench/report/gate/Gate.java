@@ -243,7 +243,8 @@ public final class Gate {
         labels(comparison.alone()),
         List.of(baseline.id()),
         Explainer.explain(explainers, figures),
-        List.of());
+        List.of(),
+        LossStatus.NONE);
   }
 
   /** The median's figure, if it certainly doubled. It stays out of the family, to not weaken it. */

@@ -52,6 +52,8 @@ public final class GateJson {
     array(object, "explanations", report.explanations(), GateJson::put);
     report.unchecked().forEach(object.putArray("unchecked")::add);
     report.outliers().forEach(object.putArray("outliers")::add);
+    object.put("worse_since", report.loss() instanceof LossStatus.Open open ? open.since() : null);
+    object.put("accepted", report.loss() instanceof LossStatus.Accepted);
     Optional<Suspicion> suspicion = Suspicion.of(report);
     Optional<Candidate> one = suspicion.flatMap(Suspicion::figure).map(GatedFigure::candidate);
     object.put("suspicious", suspicion.isPresent());

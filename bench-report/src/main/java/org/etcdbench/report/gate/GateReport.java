@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param explanations what else changed in each test with a regression, the worst test first, and
  *     then in inconclusive tests whose cause is known
  * @param outliers the IDs of earlier results that were left out of a metric's baseline, because
- *     they differed from it and no lasting change is confirmed; oldest first
+ *     they differed from it; oldest first, and only among the latest results
  */
 public record GateReport(
     String baseline,
@@ -40,7 +40,8 @@ public record GateReport(
     List<String> notGated,
     List<String> baselines,
     List<GateExplanation> explanations,
-    List<String> outliers) {
+    List<String> outliers,
+    LossStatus loss) {
 
   public GateReport {
     Objects.requireNonNull(baseline, "baseline is null");

@@ -79,7 +79,13 @@ final class GateSentences {
                       .orElseGet(() -> unknown(report, all))
                   + ".");
       case PASS, IMPROVEMENT ->
-          new Block.Fact("PASS", "no regression in " + all + skipped(report) + ".");
+          new Block.Fact(
+              "PASS",
+              (report.loss() instanceof LossStatus.Accepted
+                      ? "this result is accepted as the new baseline"
+                      : "no regression in " + all)
+                  + skipped(report)
+                  + ".");
     };
   }
 
@@ -157,12 +163,26 @@ final class GateSentences {
 
   static String compared(GateReport report) {
     List<String> all = report.baselines();
-    String since = all.size() == 1 ? "" : all.size() + " results since ";
-    String outliers =
-        report.outliers().isEmpty()
-            ? ""
-            : " Left out as outliers: " + String.join(", ", report.outliers()) + ".";
-    return "Compared " + report.result() + " with " + since + all.get(0) + "." + outliers;
+    int most =
+        report.figures().stream().mapToInt(one -> one.candidate().baseRuns()).max().orElse(0);
+    String count =
+        report.samplesAreResults() && most < all.size()
+            ? "up to " + most + " results for each metric,"
+            : all.size() + " results";
+    String baseline =
+        all.size() == 1
+            ? all.get(0)
+            : count + " from " + all.get(0) + " to " + all.get(all.size() - 1);
+    return "Compared " + report.result() + " with " + baseline + "." + leftOut(report);
+  }
+
+  private static String leftOut(GateReport report) {
+    if (report.loss() instanceof LossStatus.Open open && !open.since().equals(report.result())) {
+      return " The loss first failed in " + open.since() + ".";
+    }
+    return report.outliers().isEmpty() || report.loss() instanceof LossStatus.Accepted
+        ? ""
+        : " Left out as outliers: " + String.join(", ", report.outliers()) + ".";
   }
 
   /** States the smallest detectable regression; empty if it is unknown or one was found. */
@@ -206,6 +226,10 @@ final class GateSentences {
             + "). So is a figure other than a tail latency whose whole interval is at least twice as bad. At most "
             + errorLimit(report)
             + " of requests may fail.");
+    if (report.loss() instanceof LossStatus.Open) {
+      notes.add(
+          "A metric that has failed is still worse if it exceeds its tolerance, and is nearer to the results that failed than to the baseline.");
+    }
     notes.add(
         report.samplesAreResults()
             ? "Each result counts as one sample, regardless of its number of runs. The pairwise column compares this result with each earlier result and shows how often its value is larger or smaller."

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
@@ -81,6 +82,24 @@ public final class GateView {
         results.builds(answer.report()),
         results::name,
         maxTests -> checks(answer, results, maxTests));
+  }
+
+  /**
+   * Also says how to accept a loss, if a metric is worse than the baseline of a folder.
+   *
+   * @param howToAccept gives a command or a call
+   */
+  public static Document of(GateAnswer answer, GatedResults results, Supplier<String> howToAccept) {
+    Document decision = of(answer, results);
+    if (!(answer.report().loss() instanceof LossStatus.Open)) {
+      return decision;
+    }
+    List<Block> blocks = new ArrayList<>(decision.summary());
+    blocks.add(
+        new Block.Verbatim(
+            "Every result fails until this loss ends. To accept it as the new baseline:",
+            howToAccept.get()));
+    return Document.of("", blocks).plus(decision.sections());
   }
 
   /** The same verdict, build, cause and failed checks, for the page of a trend. */

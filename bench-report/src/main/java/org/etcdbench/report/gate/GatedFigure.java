@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param advice the runs needed for a conclusive verdict; null if no more are needed
  * @param visibleChange the smallest change detectable with 80% power, where 0.07 is a factor of
  *     1.07; null if unknown
- * @param usualRange the lowest and highest figure of the baseline's results; null if runs were
- *     compared instead of results
+ * @param usualRange the lowest and highest figure of the results at the baseline's level; null if
+ *     runs were compared instead of results
  */
 public record GatedFigure(
     Candidate candidate,

@@ -1,5 +1,6 @@
 package org.etcdbench.report.gate;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
@@ -40,6 +41,27 @@ record Level(List<Observation> results, List<Observation> outliers) {
 
   Level withOutlier(Observation result) {
     return new Level(results, Stream.concat(outliers.stream(), Stream.of(result)).toList());
+  }
+
+  /** Keeps this many of the oldest results. */
+  Level first(int count) {
+    return new Level(results.subList(0, Math.min(count, results.size())), outliers);
+  }
+
+  /** Drops the results between the oldest and the newest, and old outliers, to bound the work. */
+  Level firstAndLast(int oldest, int newest) {
+    List<Observation> kept = new ArrayList<>(results);
+    if (kept.size() > oldest + newest) {
+      kept.subList(oldest, kept.size() - newest).clear();
+    }
+    return new Level(
+        kept, outliers.subList(Math.max(0, outliers.size() - newest), outliers.size()));
+  }
+
+  /** Keeps the results from this time on. */
+  Level since(Instant start) {
+    return new Level(
+        results.stream().filter(one -> !one.startedAt().isBefore(start)).toList(), outliers);
   }
 
   /** Keeps this many of the newest results. */

@@ -1,9 +1,12 @@
 package org.etcdbench.report.gate;
 
+import com.google.common.base.Suppliers;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.etcdbench.report.gate.MetricHistory.Finding;
 import org.etcdbench.report.stats.Prediction;
 import org.etcdbench.report.stats.Predictions;
 
@@ -12,6 +15,8 @@ import org.etcdbench.report.stats.Predictions;
  * results of any release get the same baseline.
  */
 final class Replay {
+  private static final double ALPHA = GateRules.ALPHA_OF_RESULTS;
+
   private Replay() {}
 
   /**
@@ -33,37 +38,36 @@ final class Replay {
                   predictions.add(prediction);
                 });
       }
-      Set<MetricHistory> changed = Set.copyOf(changed(judged, predictions));
-      present.forEach(history -> history.advance(changed.contains(history)));
+      Map<MetricHistory, Finding> findings = findings(judged, predictions);
+      present.forEach(history -> history.advance(findings.getOrDefault(history, Finding.USUAL)));
     }
   }
 
   /**
-   * Once the joint test finds a change, every metric that departs counts. A slow night would
+   * Once the joint test finds a change, every metric that departs is unusual. A slow night would
    * otherwise stay in the baseline of its noisier metrics.
    */
-  private static List<MetricHistory> changed(
+  private static Map<MetricHistory, Finding> findings(
       List<MetricHistory> histories, List<Prediction> predictions) {
-    List<Integer> departing =
-        IntStream.range(0, histories.size())
-            .filter(i -> histories.get(i).departs(predictions.get(i)))
-            .boxed()
-            .toList();
-    if (departing.isEmpty()) {
-      return List.of();
+    Supplier<Predictions> together = Suppliers.memoize(() -> new Predictions(predictions, ALPHA));
+    Map<MetricHistory, Finding> findings = new HashMap<>();
+    boolean found = false;
+    for (int i = 0; i < histories.size(); i++) {
+      MetricHistory history = histories.get(i);
+      Prediction prediction = predictions.get(i);
+      boolean continues = history.continuesLoss(prediction);
+      if (continues || history.departs(prediction)) {
+        // Bonferroni's bound spares most plain cases the simulation of the joint test
+        boolean clear =
+            continues
+                || prediction.p() * predictions.size() <= ALPHA
+                || history.isLarge(prediction)
+                || together.get().adjustedP(i) <= ALPHA;
+        found |= clear;
+        findings.put(
+            history, clear && history.isWorse(prediction) ? Finding.REGRESSION : Finding.UNUSUAL);
+      }
     }
-    // Bonferroni's bound spares most plain cases the simulation of the joint test
-    double alpha = GateRules.ALPHA_OF_RESULTS;
-    boolean found =
-        departing.stream()
-            .anyMatch(
-                i ->
-                    predictions.get(i).p() * predictions.size() <= alpha
-                        || histories.get(i).isLarge(predictions.get(i)));
-    if (!found) {
-      Predictions together = new Predictions(predictions, alpha);
-      found = departing.stream().anyMatch(i -> together.adjustedP(i) <= alpha);
-    }
-    return found ? departing.stream().map(histories::get).toList() : List.of();
+    return found ? findings : Map.of();
   }
 }

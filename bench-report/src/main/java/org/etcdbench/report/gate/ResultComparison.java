@@ -1,8 +1,8 @@
 package org.etcdbench.report.gate;
 
+import com.google.common.collect.Streams;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
@@ -22,7 +23,6 @@ import org.etcdbench.report.stats.Predictions;
 import org.etcdbench.report.stats.RatioEstimate;
 import org.etcdbench.report.stats.RunScores;
 import org.etcdbench.report.stats.StartSpread;
-import org.etcdbench.report.util.Groups;
 
 /** Judges a valid result by the level and variation of each metric in earlier results. */
 final class ResultComparison {
@@ -33,11 +33,8 @@ final class ResultComparison {
   private final StartSpreads spreads;
   private final Checks checks;
 
-  /** The usable results and the baseline's others, oldest first. */
-  private final List<BenchResult> earlier;
-
-  private final IdentityHashMap<BenchResult, Map<List<Optional<String>>, ScenarioResult>>
-      rowsByKeys = new IdentityHashMap<>();
+  /** The rows of each usable result. */
+  private final List<BaselineRows> usableRows;
 
   /**
    * Prepares the comparison.
@@ -56,11 +53,7 @@ final class ResultComparison {
     this.rules = rules;
     this.spreads = spreads;
     this.checks = new Checks(rules, result);
-    Map<String, BenchResult> byId = new LinkedHashMap<>();
-    Stream.concat(usable.stream(), baseline.others().stream())
-        .forEach(one -> byId.putIfAbsent(one.id(), one));
-    this.earlier =
-        byId.values().stream().sorted(Comparator.comparing(BenchResult::startedAt)).toList();
+    this.usableRows = usable.stream().map(BaselineRows::of).toList();
   }
 
   /**
@@ -68,9 +61,29 @@ final class ResultComparison {
    *
    * @param metrics those that are checked, or that have a lower bound
    * @param newest the test in the newest baseline result
+   * @param bases the test in the usable results, or else in the newest one
    */
   private record Test(
-      GatedRow row, List<Metric> metrics, ScenarioResult now, ScenarioResult newest) {}
+      GatedRow row,
+      List<Metric> metrics,
+      ScenarioResult now,
+      ScenarioResult newest,
+      List<ScenarioResult> bases) {
+
+    /** The metric at the work that this test and its bases have in common. */
+    Metric atEqualWork(Metric asked, List<ScenarioResult> others) {
+      return asked.atEqualWork(Stream.concat(bases.stream(), Stream.of(now)).toList(), others);
+    }
+  }
+
+  /** Collects one metric of one test from the earlier results. */
+  private record Series(Test test, Metric asked, List<Observation> observations) {
+    void add(BenchResult earlier, BaselineRows rows) {
+      Optional<ScenarioResult> row = rows.like(test.now());
+      Metric metric = test.atEqualWork(asked, row.stream().toList());
+      Observation.of(earlier, row, test.now(), metric).ifPresent(observations::add);
+    }
+  }
 
   /**
    * One metric of one test.
@@ -85,6 +98,11 @@ final class ResultComparison {
       return chosen.orElseGet(history::level);
     }
 
+    /** The results that show the usual range. */
+    Level usual() {
+      return chosen.orElseGet(history::settled);
+    }
+
     List<Double> scores() {
       return scored.supportedOverRuns(test.now());
     }
@@ -96,7 +114,7 @@ final class ResultComparison {
                   history.predict(
                       level,
                       scores(),
-                      history.rules().given().or(level::spread).or(history::anySpread)))
+                      history.rules().given().or(level::spread).or(history::spread)))
           .orElseGet(() -> history.predict(scores()));
     }
   }
@@ -110,21 +128,41 @@ final class ResultComparison {
     List<Comparison.Group> groups = comparison.shared().groups();
     Set<String> parts = GatedRow.parts(groups);
     List<Test> tests = groups.stream().map(group -> test(group, parts)).toList();
-    List<Metric> metrics =
-        tests.stream().flatMap(one -> one.metrics().stream()).distinct().toList();
-    LatestChanges changes = new LatestChanges(baseline.history(), result, metrics);
-    List<Figure> figures =
+    List<Series> series =
         tests.stream()
-            .flatMap(test -> test.metrics().stream().map(metric -> figure(test, metric, changes)))
+            .flatMap(
+                test ->
+                    test.metrics().stream().map(one -> new Series(test, one, new ArrayList<>())))
             .toList();
-    Replay.run(figures.stream().map(Figure::history).toList(), ids(earlier.stream()));
-    return report(comparison, tests, figures);
+    List<String> earlier = new ArrayList<>();
+    earlier()
+        .forEachOrdered(
+            one -> {
+              earlier.add(one.id());
+              BaselineRows rows = BaselineRows.of(one);
+              series.forEach(of -> of.add(one, rows));
+            });
+    List<Figure> figures = series.stream().map(this::figure).toList();
+    Replay.run(figures.stream().map(Figure::history).toList(), earlier);
+    return report(comparison, tests, figures, earlier);
+  }
+
+  /** All earlier results, oldest first. The older ones of a folder are read one at a time. */
+  private Stream<BenchResult> earlier() {
+    List<BenchResult> others =
+        baseline.source() instanceof GateBaseline.Fixed fixed ? fixed.others() : List.of();
+    Map<String, BenchResult> byId = new LinkedHashMap<>();
+    Stream.concat(usable.stream(), others.stream()).forEach(one -> byId.putIfAbsent(one.id(), one));
+    return Stream.concat(
+        baseline.older().stream().flatMap(one -> one.read().get().stream()),
+        byId.values().stream().sorted(Comparator.comparing(BenchResult::startedAt)));
   }
 
   private Test test(Comparison.Group group, Set<String> parts) {
     ScenarioResult newest = Gate.of(group, 0).get(0).result();
     ScenarioResult now = Gate.of(group, 1).get(0).result();
-    List<ScenarioResult> bases = rows(usable, now, newest);
+    List<ScenarioResult> found = usableRows.stream().flatMap(of -> of.like(now).stream()).toList();
+    List<ScenarioResult> bases = found.isEmpty() ? List.of(newest) : found;
     List<Metric> metrics = checks.metrics(now, bases);
     GatedRow row =
         GatedRow.of(
@@ -134,28 +172,7 @@ final class ResultComparison {
             now,
             metrics,
             metric -> minBaselines(metric, bases.size()));
-    return new Test(row, row.judged(metrics, bases, now), now, newest);
-  }
-
-  /** The test's rows in these results, or else the given one. */
-  private List<ScenarioResult> rows(
-      List<BenchResult> results, ScenarioResult test, ScenarioResult fallback) {
-    List<ScenarioResult> rows = results.stream().flatMap(one -> row(one, test).stream()).toList();
-    return rows.isEmpty() ? List.of(fallback) : rows;
-  }
-
-  /** The result's row of the same test. */
-  private Optional<ScenarioResult> row(BenchResult of, ScenarioResult test) {
-    return Optional.ofNullable(
-        rowsByKeys
-            .computeIfAbsent(
-                of,
-                any ->
-                    of.scenarios().stream()
-                        .collect(
-                            Collectors.toMap(
-                                ScenarioResult::keys, row -> row, (first, later) -> first)))
-            .get(test.keys()));
+    return new Test(row, row.judged(metrics, bases, now), now, newest, bases);
   }
 
   /** A metric that too few results have is skipped, so that the others can still decide. */
@@ -163,55 +180,48 @@ final class ResultComparison {
     return spreads.of(metric).isPresent() ? 1 : Math.min(baselines, StartSpread.LEAST_RESULTS);
   }
 
-  private Figure figure(Test test, Metric asked, LatestChanges changes) {
-    ScenarioResult now = test.now();
-    Metric metric =
-        asked.atEqualWork(
-            Stream.concat(rows(usable, now, test.newest()).stream(), Stream.of(now)).toList());
-    double tolerance = checks.tolerance(now, asked);
-    MetricHistory history =
-        new MetricHistory(
-            new MetricHistory.Rules(
-                metric, tolerance, spreads.of(metric), isFixed() ? earlier.size() : usable.size()),
-            observations(earlier, now, metric),
-            changes.since(now.scenario(), metric));
+  private Figure figure(Series series) {
+    Test test = series.test();
+    Metric metric = test.atEqualWork(series.asked(), List.of());
+    double tolerance = checks.tolerance(test.now(), series.asked());
+    int window = Math.max(usable.size(), StartSpread.LEAST_RESULTS);
+    List<String> chosen = ids(usable.stream());
     return new Figure(
         test,
-        asked,
+        series.asked(),
         metric.lowerBound(),
-        history,
-        isFixed()
-            ? Optional.of(Level.of(observations(usable, now, metric), tolerance))
+        new MetricHistory(
+            new MetricHistory.Rules(metric, tolerance, spreads.of(metric), window),
+            series.observations(),
+            baseline.accepted()),
+        baseline.isFixed()
+            ? Optional.of(
+                Level.of(
+                    series.observations().stream()
+                        .filter(one -> chosen.contains(one.result()))
+                        .toList(),
+                    tolerance))
             : Optional.empty());
   }
 
-  private boolean isFixed() {
-    return baseline.history().isEmpty();
-  }
-
-  private List<Observation> observations(
-      List<BenchResult> results, ScenarioResult now, Metric metric) {
-    return results.stream()
-        .flatMap(one -> Observation.of(one, row(one, now), now, metric).stream())
-        .toList();
-  }
-
-  private GateReport report(Comparison comparison, List<Test> tests, List<Figure> figures) {
+  private GateReport report(
+      Comparison comparison, List<Test> tests, List<Figure> figures, List<String> earlier) {
     List<Prediction> predictions = figures.stream().map(Figure::prediction).toList();
     Predictions together = new Predictions(predictions, GateRules.ALPHA_OF_RESULTS);
     List<GatedFigure> judged = new ArrayList<>();
+    List<Figure> reported = new ArrayList<>();
     List<StartSpread> used = new ArrayList<>();
     for (int i = 0; i < figures.size(); i++) {
       GatedFigure figure =
           judge(figures.get(i), predictions.get(i), together.adjustedP(i), together.visible(i));
       if (figure.isReported()) {
         judged.add(figure);
+        reported.add(figures.get(i));
         used.add(predictions.get(i).spread());
       }
     }
-    Map<GatedRow, List<Figure>> byRow = Groups.by(figures, figure -> figure.test().row());
     Set<String> outliers = outliers(figures.stream());
-    List<String> baselines = baselines(figures, outliers);
+    List<String> baselines = baselines(figures, outliers, earlier);
     return new GateReport(
         baselines.get(baselines.size() - 1),
         result.id(),
@@ -221,26 +231,48 @@ final class ResultComparison {
         tests.stream()
             .map(one -> GatedErrors.of(one.row(), one.newest(), one.now(), rules.maxErrorRate()))
             .toList(),
-        hint(used).or(() -> LargeChanges.unconfirmed(judged)).orElse(null),
+        isAccepted() ? null : hint(used).or(() -> LargeChanges.unconfirmed(judged)).orElse(null),
         Gate.labels(comparison.alone()),
         baselines,
-        Explainer.explain(
-            tests.stream()
-                .map(test -> explainer(test, byRow.getOrDefault(test.row(), List.of())))
-                .toList(),
-            judged),
-        ids(usable.stream().filter(one -> outliers.contains(one.id()))));
+        Explainer.explain(explainers(reported, judged), judged),
+        ids(usable.stream().filter(one -> outliers.contains(one.id()))),
+        lossStatus(reported, judged));
+  }
+
+  private boolean isAccepted() {
+    return baseline.accepted().contains(result.id());
+  }
+
+  private LossStatus lossStatus(List<Figure> figures, List<GatedFigure> judged) {
+    if (isAccepted()) {
+      return new LossStatus.Accepted();
+    }
+    List<Figure> failed =
+        IntStream.range(0, figures.size())
+            .filter(i -> judged.get(i).verdict() == GateVerdict.REGRESSION)
+            .mapToObj(figures::get)
+            .toList();
+    return baseline.isFixed() || failed.isEmpty()
+        ? LossStatus.NONE
+        : new LossStatus.Open(
+            failed.stream()
+                .flatMap(figure -> figure.history().lossSince().stream())
+                .min(Comparator.comparing(Observation::startedAt))
+                .map(Observation::result)
+                .orElse(result.id()));
   }
 
   /** The results that the levels consist of. Outliers are named apart, unless all are. */
-  private List<String> baselines(List<Figure> figures, Set<String> outliers) {
+  private List<String> baselines(List<Figure> figures, Set<String> outliers, List<String> earlier) {
     Set<String> inLevels =
         figures.stream().flatMap(one -> one.level().ids().stream()).collect(Collectors.toSet());
     List<String> baselines =
-        ids(
-            earlier.stream()
-                .filter(one -> inLevels.contains(one.id()) && !outliers.contains(one.id())));
-    return baselines.isEmpty() ? ids(usable.stream()) : baselines;
+        earlier.stream().filter(id -> inLevels.contains(id) && !outliers.contains(id)).toList();
+    List<String> all = earlier.stream().filter(inLevels::contains).toList();
+    return Stream.of(baselines, all)
+        .filter(ids -> !ids.isEmpty())
+        .findFirst()
+        .orElse(ids(usable.stream()));
   }
 
   private static List<String> ids(Stream<BenchResult> results) {
@@ -254,30 +286,62 @@ final class ResultComparison {
         .collect(Collectors.toSet());
   }
 
-  /** An outlier would hide what changed, as it would hide the regression. */
-  private Explainer explainer(Test test, List<Figure> figures) {
-    Set<String> outliers = outliers(figures.stream());
-    List<BenchResult> others = usable.stream().filter(one -> !outliers.contains(one.id())).toList();
-    return new Explainer(test.row(), rows(others, test.now(), test.newest()), test.now(), false);
+  /**
+   * Explains each test that may be worse, by the baseline of its worst metric. An outlier would
+   * hide what changed, as it would hide the regression.
+   */
+  private List<Explainer> explainers(List<Figure> figures, List<GatedFigure> judged) {
+    Map<GatedRow, List<Figure>> byRow = new LinkedHashMap<>();
+    IntStream.range(0, figures.size())
+        .boxed()
+        .sorted(Comparator.comparing(judged::get, Explainer.WORST_FIRST))
+        .forEach(
+            i -> {
+              GatedRow row = figures.get(i).test().row();
+              if (byRow.containsKey(row) || Explainer.isWorse(judged.get(i))) {
+                byRow.computeIfAbsent(row, first -> new ArrayList<>()).add(figures.get(i));
+              }
+            });
+    List<Test> tests = byRow.values().stream().map(own -> own.get(0).test()).toList();
+    List<List<ScenarioResult>> rows =
+        BaselineRows.read(baseline, byRow.values().stream().map(ResultComparison::wanted).toList());
+    return Streams.zip(
+            tests.stream(),
+            rows.stream(),
+            (test, bases) ->
+                new Explainer(
+                    test.row(),
+                    bases.isEmpty() ? List.of(test.newest()) : bases,
+                    test.now(),
+                    false))
+        .toList();
   }
 
-  private static GatedFigure judge(
+  private static BaselineRows.Wanted wanted(List<Figure> worstFirst) {
+    Set<String> outliers = outliers(worstFirst.stream());
+    List<String> ids = worstFirst.get(0).level().ids();
+    List<String> usual = ids.stream().filter(id -> !outliers.contains(id)).toList();
+    return new BaselineRows.Wanted(worstFirst.get(0).test().now(), usual.isEmpty() ? ids : usual);
+  }
+
+  private GatedFigure judge(
       Figure figure, Prediction prediction, double adjustedP, OptionalDouble visible) {
     RatioEstimate estimate = prediction.estimate();
-    Level level = figure.level();
+    Level usual = figure.usual();
     double now = figure.scored().of(Measured.of(figure.test().now()));
     Candidate candidate =
         new Candidate(
             figure.test().row(),
-            new Difference(figure.asked(), level.value(), now, estimate, ""),
+            new Difference(figure.asked(), figure.level().value(), now, estimate, ""),
             estimate,
             new RunScores(
-                level.ids(),
-                level.results().stream().map(one -> Math.exp(one.level())).toList(),
+                usual.ids(),
+                usual.results().stream().map(one -> Math.exp(one.level())).toList(),
                 List.of(Math.exp(Prediction.level(figure.scores())))),
             prediction.spread().deviation().orElse(Double.NaN),
             figure.history().rules().tolerance());
-    Decision decision = Decision.on(candidate, adjustedP, "may be restart noise");
+    boolean continuesLoss = !baseline.isFixed() && figure.history().continuesLoss(prediction);
+    Decision decision = Decision.onResult(candidate, adjustedP, continuesLoss, isAccepted());
     return new GatedFigure(
         candidate,
         adjustedP,
@@ -285,7 +349,7 @@ final class ResultComparison {
         decision.reason(),
         null,
         visible.isPresent() ? visible.getAsDouble() : null,
-        level.range());
+        usual.range());
   }
 
   /** Advice if there are too few results to estimate the variation between restarts. */

@@ -25,6 +25,7 @@ public final class ResultGate {
   private final BenchResult result;
   private final GateRules rules;
   private final StartSpreads spreads;
+  private final List<RowPattern> rows;
   private final List<Gate> pairs;
   private final Supplier<GateReport> report = Suppliers.memoize(this::decide);
 
@@ -45,6 +46,7 @@ public final class ResultGate {
     this.result = result;
     this.rules = rules;
     this.spreads = spreads;
+    this.rows = List.copyOf(rows);
     this.pairs = baseline.results().stream().map(of -> new Gate(of, result, rules, rows)).toList();
   }
 
@@ -88,7 +90,7 @@ public final class ResultGate {
    */
   public List<String> mismatches() {
     Set<String> all = new LinkedHashSet<>(interleaved() ? List.of() : differences());
-    pairs.forEach(gate -> all.addAll(gate.comparability().baselineObjections()));
+    pairs.forEach(gate -> all.addAll(gate.comparability().baselineObjections(baseline.setups())));
     return List.copyOf(all);
   }
 
@@ -114,12 +116,17 @@ public final class ResultGate {
         pairs.stream()
             .filter(pair -> !outliers.contains(pair.baseline().id()))
             .reduce((older, newer) -> newer)
+            .or(() -> judged ? newestOfBaseline() : Optional.empty())
             .orElse(newest())
             .comparability()
             .notes());
     // older results affect the baseline too, for as long as they are part of it
     usable().forEach(earlier -> TlsChange.between(earlier, result).ifPresent(notes::add));
     return notes.stream().distinct().toList();
+  }
+
+  private Optional<Gate> newestOfBaseline() {
+    return baseline.find(judge().baseline()).map(one -> new Gate(one, result, rules, rows));
   }
 
   /**

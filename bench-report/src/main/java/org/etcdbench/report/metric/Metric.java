@@ -2,6 +2,7 @@ package org.etcdbench.report.metric;
 
 import static org.etcdbench.core.util.Units.PERCENT;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 import org.etcdbench.core.result.MemberCost;
 import org.etcdbench.core.result.MemberCosts;
 import org.etcdbench.core.result.ScenarioResult;
@@ -177,21 +179,27 @@ public record Metric(
    * returned unchanged.
    */
   public Metric atEqualWork(List<ScenarioResult> compared) {
+    return atEqualWork(compared, List.of());
+  }
+
+  /** Like {@link #atEqualWork(List)}, also for other tests, which do not affect the revision. */
+  public Metric atEqualWork(List<ScenarioResult> compared, List<ScenarioResult> others) {
     Optional<MemberCost> memory = cost().filter(MemberCost::memory);
     if (memory.isEmpty()) {
       return this;
     }
     Map<Integer, List<Double>> reached = new HashMap<>();
     IdentityHashMap<RunCosts, MemberCosts> fitted = new IdentityHashMap<>();
-    for (ScenarioResult row : compared) {
+    for (ScenarioResult row : Iterables.concat(compared, others)) {
       List<RunCosts> runs = Measured.of(row).costs();
       List<MemberCosts> costs = MemberCosts.withSlopes(runs.stream().map(RunCosts::all).toList());
-      for (int i = 0; i < runs.size(); i++) {
-        fitted.put(runs.get(i), costs.get(i));
-        if (costs.get(i).lastRevision() > 0) {
-          reached
-              .computeIfAbsent(runs.get(i).run(), run -> new ArrayList<>())
-              .add(costs.get(i).lastRevision());
+      IntStream.range(0, runs.size()).forEach(i -> fitted.put(runs.get(i), costs.get(i)));
+    }
+    for (ScenarioResult row : compared) {
+      for (RunCosts run : Measured.of(row).costs()) {
+        double revision = run.all().lastRevision();
+        if (revision > 0) {
+          reached.computeIfAbsent(run.run(), first -> new ArrayList<>()).add(revision);
         }
       }
     }

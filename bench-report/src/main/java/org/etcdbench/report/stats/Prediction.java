@@ -86,6 +86,16 @@ public record Prediction(
     return values.length == 0 ? 0 : Median.of(values);
   }
 
+  /**
+   * Widens the error for earlier results that depend on each other.
+   *
+   * @param results the number of independent ones that would give an equally precise mean
+   */
+  public Prediction withIndependent(double results) {
+    double factor = Math.sqrt((1 + 1 / results) / (1 + 1.0 / baseSize));
+    return new Prediction(baseSize, change, error * factor, superiority, spread);
+  }
+
   /** The change in standard errors; 0 if the spread is unknown. */
   double errors() {
     return error == 0 ? 0 : change / error;

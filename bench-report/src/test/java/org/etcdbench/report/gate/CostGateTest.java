@@ -163,7 +163,7 @@ class CostGateTest {
     List<BenchResult> nights =
         IntStream.range(0, before.size()).mapToObj(i -> night(before.get(i), i)).toList();
     return new ResultGate(
-            new GateBaseline(nights, List.of(), List.of()),
+            GateBaseline.of(nights.toArray(BenchResult[]::new)),
             night(now, before.size()),
             RULES,
             StartSpreads.MEASURED,

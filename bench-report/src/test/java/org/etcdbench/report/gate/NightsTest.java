@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.etcdbench.report.metric.Metrics;
@@ -100,7 +101,7 @@ class NightsTest {
                 scores,
                 Prediction.level(scores)));
       }
-      histories.add(new MetricHistory(RULES, all.subList(0, nights), Instant.MIN));
+      histories.add(new MetricHistory(RULES, all.subList(0, nights), Set.of()));
       tonight.add(all.get(nights).scores());
     }
     Replay.run(histories, IntStream.range(0, nights).mapToObj(String::valueOf).toList());

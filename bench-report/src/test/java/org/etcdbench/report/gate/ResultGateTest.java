@@ -8,13 +8,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.ResultSamples;
-import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.SetupDifferences;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.metric.Metrics;
@@ -64,7 +65,7 @@ class ResultGateTest {
 
   @Test
   void aNightWithAWithheldMetricCanFailButNotPass() {
-    GateBaseline baseline = new GateBaseline(nights(QUIET), List.of(), List.of());
+    GateBaseline baseline = GateBaseline.of(nights(QUIET).toArray(BenchResult[]::new));
 
     assertThat(List.of(1.6, 1.9))
         .map(
@@ -103,7 +104,7 @@ class ResultGateTest {
 
   @Test
   void twoResultsAloneFailBeyondAKnownSpreadOnly() {
-    GateBaseline one = new GateBaseline(nights(1.6), List.of(), List.of());
+    GateBaseline one = GateBaseline.of(nights(1.6).toArray(BenchResult[]::new));
 
     assertThat(judge(one, 2.4, "6%").verdict()).isEqualTo(GateVerdict.REGRESSION);
     assertThat(judge(one, 1.8, "6%").verdict()).isEqualTo(GateVerdict.INCONCLUSIVE);
@@ -112,25 +113,27 @@ class ResultGateTest {
 
   @Test
   void twoResultsAloneTakeTheSpreadOfOthersBesideThem() {
-    GateBaseline quiet = new GateBaseline(nights(1.6), nights(QUIET), List.of());
-    GateBaseline restless = new GateBaseline(nights(1.6), nights(NOISY), List.of());
+    GateBaseline quiet =
+        new GateBaseline(
+            nights(1.6), new GateBaseline.Fixed(nights(QUIET)), SetupDifferences.among(List.of()));
+    GateBaseline restless =
+        new GateBaseline(
+            nights(1.6), new GateBaseline.Fixed(nights(NOISY)), SetupDifferences.among(List.of()));
 
     assertThat(judge(quiet, 1.9).verdict()).isEqualTo(GateVerdict.REGRESSION);
     assertThat(judge(restless, 1.9).verdict()).isEqualTo(GateVerdict.INCONCLUSIVE);
   }
 
-  /** Latency doubles after night 6, so the earlier nights must leave the baseline. */
+  /** Latency doubles after night 6. */
   @Test
-  void theBaselineRestartsAfterALastingChange() {
+  void theBaselineRestartsOnlyIfALossIsAccepted() {
     List<BenchResult> nights =
         nights(1.6, 1.63, 1.58, 1.61, 1.59, 1.62, 3.2, 3.25, 3.18, 3.21, 3.19, 3.22);
-    GateReport report =
-        judge(
-            new GateBaseline(nights, List.of(), nights.stream().map(ResultSummary::of).toList()),
-            3.2);
+    GateReport report = judge(GateBaseline.ofFolder(nights, 10, Set.of("night-11")), 3.2);
 
+    assertThat(judge(folder(nights), 3.2).loss()).isEqualTo(new LossStatus.Open("night-6"));
     assertThat(report.verdict()).isEqualTo(GateVerdict.PASS);
-    assertThat(report.figures().get(0).candidate().estimate().baseSize()).isEqualTo(6);
+    assertThat(report.baselines()).hasSize(6).startsWith("night-6");
   }
 
   @Test
@@ -138,19 +141,19 @@ class ResultGateTest {
     List<BenchResult> nights = new ArrayList<>(nights(QUIET));
     nights.add(night(8, new ResultSamples().row(ResultSamples.put(7), 5, 1.6).build()));
 
-    assertThat(gate(new GateBaseline(nights, List.of(), List.of()), 1.9).judge().baselines())
+    assertThat(gate(GateBaseline.of(nights.toArray(BenchResult[]::new)), 1.9).judge().baselines())
         .hasSize(8);
   }
 
   @Test
-  void aModerateRegressionFailsThreeNightsInARow() {
+  void aModerateRegressionFailsAfterItFillsTheLatestResults() {
     List<BenchResult> nights = new ArrayList<>(nights(QUIET));
 
-    for (int night = QUIET.length; night < QUIET.length + 3; night++) {
+    for (int night = QUIET.length; night < QUIET.length + 12; night++) {
       assertThat(judge(folder(nights), 1.8).verdict()).isEqualTo(GateVerdict.REGRESSION);
       nights.add(night(night, new ResultSamples().row(PUT, 5, 1.8).build()));
     }
-    assertThat(judge(folder(nights), 1.8).blind()).isTrue();
+    assertThat(judge(folder(nights), 1.6).verdict()).isEqualTo(GateVerdict.PASS);
   }
 
   @ParameterizedTest
@@ -211,7 +214,9 @@ class ResultGateTest {
     List<BenchResult> nights = new ArrayList<>(nights(QUIET));
     BenchResult upgraded =
         new ResultSamples().environment(withToolVersion("0.1.0+f9695f9")).row(PUT, 5, 3.2).build();
-    nights.add(night(QUIET.length, upgraded));
+    for (int night = 0; night < 12; night++) {
+      nights.add(night(QUIET.length + night, upgraded));
+    }
     ResultGate gate = gate(folder(nights), upgraded, RULES);
 
     assertThat(gate.mismatches()).isEmpty();
@@ -235,7 +240,7 @@ class ResultGateTest {
   }
 
   private static GateBaseline folder(List<BenchResult> nights) {
-    return new GateBaseline(nights, List.of(), nights.stream().map(ResultSummary::of).toList());
+    return GateBaseline.ofFolder(nights, 10, Set.of());
   }
 
   private static ResultGate gate(GateBaseline baseline, BenchResult tonight, GateRules rules) {
@@ -243,7 +248,7 @@ class ResultGateTest {
   }
 
   private static GateReport judge(List<BenchResult> nights, double meanMs) {
-    return judge(new GateBaseline(nights, List.of(), List.of()), meanMs);
+    return judge(GateBaseline.of(nights.toArray(BenchResult[]::new)), meanMs);
   }
 
   private static GateReport judge(GateBaseline baseline, double meanMs, String... spreads) {

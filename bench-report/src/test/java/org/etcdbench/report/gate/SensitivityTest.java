@@ -47,7 +47,8 @@ class SensitivityTest {
             List.of(),
             List.of("old"),
             List.of(),
-            List.of()));
+            List.of(),
+            LossStatus.NONE));
   }
 
   private static GatedFigure figure(String test, Metric metric, double visible) {

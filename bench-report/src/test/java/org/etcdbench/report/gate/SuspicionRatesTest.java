@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
@@ -111,7 +112,7 @@ class SuspicionRatesTest {
               new MetricHistory.Rules(
                   metric, RULES.tolerances().of(metric), Optional.empty(), earlier),
               nights.stream().limit(earlier).map(night -> night.get(source)).toList(),
-              Instant.MIN));
+              Set.of()));
     }
     Replay.run(histories, IntStream.range(0, earlier).mapToObj(String::valueOf).toList());
     return judge(histories, nights.get(earlier));
@@ -173,7 +174,8 @@ class SuspicionRatesTest {
         List.of(),
         List.of("earlier"),
         List.of(),
-        List.of());
+        List.of(),
+        LossStatus.NONE);
   }
 
   private static Candidate candidate(
@@ -185,8 +187,8 @@ class SuspicionRatesTest {
             history.rules().metric(), level.value(), tonight.value(), prediction.estimate(), ""),
         prediction.estimate(),
         new RunScores(
-            level.ids(),
-            level.results().stream().map(Observation::value).toList(),
+            history.settled().ids(),
+            history.settled().results().stream().map(Observation::value).toList(),
             List.of(tonight.value())),
         Double.NaN,
         history.rules().tolerance());

@@ -14,6 +14,7 @@ import org.etcdbench.report.gate.GateView;
 import org.etcdbench.report.gate.GatedErrors;
 import org.etcdbench.report.gate.GatedFigure;
 import org.etcdbench.report.gate.GatedRow;
+import org.etcdbench.report.gate.LossStatus;
 import org.etcdbench.report.gate.RunsAdvice;
 import org.etcdbench.report.gate.Tolerances;
 import org.etcdbench.report.metric.Metrics;
@@ -89,7 +90,8 @@ class GateCellsTest {
             List.of(),
             List.of("before"),
             List.of(),
-            List.of());
+            List.of(),
+            LossStatus.NONE);
     StringBuilder text = new StringBuilder();
     TerminalWriter.PLAIN.writeFull(GateView.of(new GateAnswer(report, Targets.NONE, false)), text);
     return text.toString();

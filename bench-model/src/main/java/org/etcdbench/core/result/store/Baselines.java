@@ -1,9 +1,5 @@
 package org.etcdbench.core.result.store;
 
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
-import java.util.function.Consumer;
-import java.util.Set;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -22,8 +18,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Named baseline results, stored in {@code baselines.json} in the results folder. Each name maps to
@@ -123,7 +123,8 @@ public final class Baselines {
             all.merge(
                 ACCEPTED,
                 List.of(id),
-                (known, added) -> Stream.concat(known.stream(), added.stream()).distinct().toList()));
+                (known, added) ->
+                    Stream.concat(known.stream(), added.stream()).distinct().toList()));
   }
 
   private void update(Consumer<Map<String, List<String>>> change) throws IOException {

@@ -33,7 +33,19 @@ class BaselinesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"[1]", "null", "{", "{\"p99\": 12.50}", "{\"runs\": 5}", "{}\n{}", "{\"r\": null}", "{\"r\": [null]}", "{\"r\": \"\\u0000\"}", ""})
+  @ValueSource(
+      strings = {
+        "[1]",
+        "null",
+        "{",
+        "{\"p99\": 12.50}",
+        "{\"runs\": 5}",
+        "{}\n{}",
+        "{\"r\": null}",
+        "{\"r\": [null]}",
+        "{\"r\": \"\\u0000\"}",
+        ""
+      })
   void rejectsAMalformedFile(String content) throws IOException {
     Files.writeString(folder.resolve("baselines.json"), content);
 
