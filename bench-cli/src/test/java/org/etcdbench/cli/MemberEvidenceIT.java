@@ -188,6 +188,7 @@ class MemberEvidenceIT {
   void preflightPassesNoCheckOfAllMembersThroughOneEndpoint() throws Exception {
     JsonNode checks = preflight("--endpoints " + urls.get(0), ExitCode.OK);
 
+    assertThat(checks.required("skippedMember").asBoolean()).isFalse();
     assertThat(verdicts(checks, "members")).containsExactly("warn");
     assertThat(verdicts(checks, "leader")).containsExactly("unknown");
     assertThat(verdicts(checks, "raft-lag")).containsExactly("unknown");

@@ -56,6 +56,7 @@ public record PreflightReport(List<Check> checks) {
   private Listing<Check> listing() {
     Map<String, @Nullable Object> facts = new LinkedHashMap<>();
     facts.put("fit", fit());
+    facts.put("skippedMember", skippedMember());
     return Listing.of("checks", jsonFields(), checks)
         .withLines(PreflightReport::line)
         .withFacts(facts, new PreflightView(checks).inWords());

@@ -80,10 +80,17 @@ public record PreflightView(List<Check> checks) {
   public String inWords() {
     long unknown = count(Verdict.UNKNOWN);
     String ready = ofCluster() ? "ready for a benchmark" : "this machine is ready";
+    String skipped =
+        new PreflightReport(checks).skippedMember() ? ", and a member was skipped" : "";
     String withoutFailure =
         unknown == 0
             ? ready
-            : "no check failed, but " + unknown + " of " + checks.size() + " could not be made";
+            : "no check failed, but "
+                + unknown
+                + " of "
+                + checks.size()
+                + " could not be made"
+                + skipped;
     String answer =
         count(Verdict.FAIL) == 0
             ? withoutFailure + (ofCluster() ? "" : "; no cluster was checked")

@@ -104,6 +104,16 @@ class PreflightReportTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"HEALTH, true", "MEMBERS, true", "METRICS, false", "LEADER, false"})
+  void theJsonTellsASkippedMemberFromOtherUnknownChecks(Topic topic, boolean skipped)
+      throws IOException {
+    Check unknown = new Check(topic, "m2", Verdict.UNKNOWN, "no response", "a response", "FAQ");
+
+    assertThat(text(new PreflightReport(List.of(PASSED, unknown)), OperatorFormat.JSON))
+        .containsPattern("\"skippedMember\" ?: ?" + skipped);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "PASS, JOIN          The estimate.",
     "WARN, JOIN          The estimate.",
