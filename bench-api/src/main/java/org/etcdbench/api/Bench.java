@@ -591,7 +591,8 @@ public final class Bench {
   /**
    * Runs the tests on managed members of several etcd versions, alternating between the versions.
    * Compare the results with {@link Result#gate(Result)}. A {@link #maxTime} applies to all
-   * versions together.
+   * versions together. With a built-in profile, each version gets at least 5 runs unless you set
+   * {@link #runs} or a time limit.
    *
    * @return one result for each version, in the same order
    * @throws IllegalArgumentException for an existing cluster, or if a setting is invalid

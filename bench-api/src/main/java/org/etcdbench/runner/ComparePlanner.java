@@ -20,11 +20,9 @@ record ComparePlanner(List<Experiment.Compare.Variant> variants, Planning planni
         throw new RunRefusedException(
             "a profile with events and db-size cannot be used with --max-time; use runs");
       }
-      Planned storage =
-          new DisturbVariants(planning, new Experiment.Run(), DisturbPlanner::ofStorage).plan();
-      return new RequestWarnings(planning.experiment(), planning.options()).addTo(storage);
+      return new DisturbVariants(planning, new Experiment.Run(), DisturbPlanner::ofStorage).plan();
     }
-    VariantRuns runs = new VariantRuns(stated, variants.size());
+    VariantRuns runs = VariantRuns.of(stated, variants);
     List<Job> jobs = new ArrayList<>();
     for (Experiment.Compare.Variant variant : variants) {
       Plan plan = runs.expected(planning.read(variant.profile()));

@@ -50,7 +50,11 @@ final class RepetitionPlanner {
     // an existing cluster never gets more runs than were announced
     this.bounds =
         new RunSchedule.Bounds(
-            before, plan.repetitions(), estimated, existing ? estimated : RunGoal.MAX_RUNS);
+            before,
+            /* required= */ 0,
+            plan.repetitions(),
+            estimated,
+            existing ? estimated : RunGoal.MAX_RUNS);
     asked.resumed().ifPresent(this::requireSomethingToAdd);
   }
 

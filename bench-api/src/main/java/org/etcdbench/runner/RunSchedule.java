@@ -25,11 +25,12 @@ final class RunSchedule implements RepeatedBenchmark.Schedule, RunListener {
    * Repetition counts, including those of an earlier invocation.
    *
    * @param before the number already finished
+   * @param required the number to make even after the time limit
    * @param least the profile's runs; only the time limit ends a benchmark sooner
    * @param estimated the number expected to fit the time limit
    * @param most the hard maximum
    */
-  record Bounds(int before, int least, int estimated, int most) {}
+  record Bounds(int before, int required, int least, int estimated, int most) {}
 
   /** The time limit starts now. */
   RunSchedule(Optional<RunGoal> goal, Bounds bounds, Time time) {
@@ -85,7 +86,8 @@ final class RunSchedule implements RepeatedBenchmark.Schedule, RunListener {
     if (goal.isEmpty()) {
       return bounds.least();
     }
-    long fitting = Math.min(bounds.most(), fitting(goal.get().maxTime(), done));
+    long fitting =
+        Math.min(bounds.most(), Math.max(bounds.required(), fitting(goal.get().maxTime(), done)));
     return (int)
         Math.min(
             fitting,

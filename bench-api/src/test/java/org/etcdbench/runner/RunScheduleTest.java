@@ -35,10 +35,22 @@ class RunScheduleTest {
   }
 
   @Test
+  void makesTheRequiredRunsEvenAfterTheTimeLimit() {
+    RunGoal goal = new RunGoal(null, LIMIT);
+    RunSchedule schedule =
+        new RunSchedule(Optional.of(goal), new RunSchedule.Bounds(0, 5, 8, 8, 1000), time);
+
+    for (int done = 1; done <= 5; done++) {
+      time.advance(Duration.ofMinutes(6));
+      assertThat(schedule.expectedRuns(result(goal, done, 0), done)).isEqualTo(5);
+    }
+  }
+
+  @Test
   void doesNotExpectTheWarmUpInFurtherRepetitions() {
     RunGoal goal = new RunGoal(null, LIMIT);
     RunSchedule schedule =
-        new RunSchedule(Optional.of(goal), new RunSchedule.Bounds(0, 3, 4, 1000), time);
+        new RunSchedule(Optional.of(goal), new RunSchedule.Bounds(0, 0, 3, 4, 1000), time);
 
     time.advance(Duration.ofMinutes(5));
     schedule.runStarted(ResultSamples.put(3), 1, 1, 4);
@@ -51,7 +63,7 @@ class RunScheduleTest {
   void allowsReplacementsOnlyWhileTwoRepetitionsFitTheTimeLimit() {
     RunGoal goal = new RunGoal(null, LIMIT);
     RunSchedule schedule =
-        new RunSchedule(Optional.of(goal), new RunSchedule.Bounds(0, 3, 3, 1000), time);
+        new RunSchedule(Optional.of(goal), new RunSchedule.Bounds(0, 0, 3, 3, 1000), time);
 
     time.advance(Duration.ofMinutes(3));
     assertThat(schedule.expectedRuns(result(goal, 1, 0), 1)).isEqualTo(3);
@@ -102,7 +114,7 @@ class RunScheduleTest {
 
   private int runs(RunGoal goal, int most, Duration each, double noise, Finding... findings) {
     RunSchedule schedule =
-        new RunSchedule(Optional.of(goal), new RunSchedule.Bounds(0, 3, 4, most), time);
+        new RunSchedule(Optional.of(goal), new RunSchedule.Bounds(0, 0, 3, 4, most), time);
     int done = 0;
     while (done < schedule.expectedRuns(result(goal, done, noise, findings), done)) {
       time.advance(each);

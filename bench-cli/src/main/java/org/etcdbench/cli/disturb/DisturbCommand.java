@@ -133,7 +133,7 @@ public final class DisturbCommand implements Callable<Integer> {
       names = RUNS,
       paramLabel = "N",
       description =
-          "Apply the events N times, each time to new members, and report the median and range. Cannot be used with --observe. Default: 1.")
+          "Apply the events N times, each time to new members, and report the median and range. Cannot be used with --observe. Default: 1, or enough to show a difference when comparing builds or settings.")
   private @Nullable Integer runs;
 
   @Option(

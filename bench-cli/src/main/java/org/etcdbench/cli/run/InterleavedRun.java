@@ -122,7 +122,7 @@ final class InterleavedRun {
     return !variants.get(0).settings().isEmpty();
   }
 
-  /** A warning if the gate will lack the runs for a decision; otherwise empty. */
+  /** A warning if the user has stated too few runs for a decision; otherwise empty. */
   private static Optional<String> tooFewRuns(
       List<Plan> plans, Experiment.Compare.Variant base, Variant given) {
     Plan first = plans.get(0);

@@ -123,7 +123,7 @@ public final class RunCommand implements Callable<Integer> {
       names = "--runs",
       paramLabel = "N",
       description =
-          "Number of repetitions of each test. Same as -p runs=N. Default: from the profile.")
+          "Number of repetitions of each test. Same as -p runs=N. Default: from the profile; with a built-in one, at least 5 when comparing builds or settings.")
   private @Nullable Integer runs;
 
   @Option(

@@ -49,10 +49,18 @@ public record DisturbComparison(List<Side> sides) {
 
   /** The minimum number of runs per side that can show a significant difference. */
   public int runsNeeded() {
-    int figures =
-        sides.get(0).answer().events().size()
-            + WatchFigure.values().length * watches(sides.get(0)).size();
-    int tests = Math.max(1, figures * (sides.size() - 1));
+    Side baseline = sides.get(0);
+    return runsNeeded(baseline.answer().events().size(), watches(baseline).size(), sides.size());
+  }
+
+  /**
+   * The same number for a comparison that has not run yet.
+   *
+   * @param watches how many of the events are lagging watches
+   */
+  public static int runsNeeded(int events, int watches, int sides) {
+    int figures = events + WatchFigure.values().length * watches;
+    int tests = Math.max(1, figures * (sides - 1));
     int runs = 1;
     while (2.0 * tests / CombinatoricsUtils.binomialCoefficientDouble(2 * runs, runs) > ALPHA) {
       runs++;
