@@ -45,11 +45,18 @@ final class ClusterFactory {
 
   private final RunOptions options;
   private final Optional<ExistingMembers> existing;
+  private final boolean anySideCompacts;
   private final Map<List<Object>, EtcdBinary> binaries = new HashMap<>();
   private @Nullable CpuLimits limits;
   private @Nullable SshClusters firstOnHosts;
 
-  ClusterFactory(RunOptions options, Optional<ExistingMembers> existing) {
+  /**
+   * Creates the factory of one experiment.
+   *
+   * @param anySideCompacts whether it is a comparison in which some variant compacts
+   */
+  ClusterFactory(RunOptions options, Optional<ExistingMembers> existing, boolean anySideCompacts) {
+    this.anySideCompacts = anySideCompacts;
     this.options = options;
     this.existing = existing;
   }
@@ -101,6 +108,7 @@ final class ClusterFactory {
               .factory()
               .prepare(
                   plan,
+                  compacts(plan),
                   result.directory().resolve(FAILED_LOGS),
                   security(job, result),
                   listener::progress);
@@ -233,13 +241,21 @@ final class ClusterFactory {
     return binary(etcd(job), job.plan(), listener::progress);
   }
 
+  /**
+   * Whether a plan gets an etcd without the compaction bug. All sides of a comparison do if one
+   * does, or they would also differ in their version.
+   */
+  boolean compacts(Plan plan) {
+    return anySideCompacts || plan.compacts();
+  }
+
   /** Finds each binary once, because planning may need it before the provider does. */
   private EtcdBinary binary(LocalEtcd etcd, Plan plan, Consumer<String> progress)
       throws ClusterException, InterruptedException {
-    List<Object> key = List.of(etcd, plan.etcdVersion(), plan.compacts());
+    List<Object> key = List.of(etcd, plan.etcdVersion(), compacts(plan));
     EtcdBinary found = binaries.get(key);
     if (found == null) {
-      found = etcd.find(plan.etcdVersion(), plan.compacts(), options.environment(), progress);
+      found = etcd.find(plan.etcdVersion(), compacts(plan), options.environment(), progress);
       binaries.put(key, found);
     }
     return found;
@@ -249,7 +265,7 @@ final class ClusterFactory {
   PlannedBinary planned(LocalEtcd etcd, Plan plan, Consumer<String> progress)
       throws ClusterException, InterruptedException {
     return options.dryRun()
-        ? etcd.plan(plan.etcdVersion(), plan.compacts(), options.environment())
+        ? etcd.plan(plan.etcdVersion(), compacts(plan), options.environment())
         : PlannedBinary.of(binary(etcd, plan, progress));
   }
 

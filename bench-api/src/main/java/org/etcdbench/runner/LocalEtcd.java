@@ -37,8 +37,8 @@ public record LocalEtcd(@Nullable Path binary, @Nullable String version, @Nullab
     return find(otherwise, /* compacts= */ false, environment, progress);
   }
 
-  /** Finds the binary; tests that compact have another default version. */
-  EtcdBinary find(
+  /** Finds the binary; members that compact have another default version. */
+  public EtcdBinary find(
       String otherwise,
       boolean compacts,
       Map<String, String> environment,

@@ -41,8 +41,9 @@ record PprofRun(Plan plan, Session session, Path directory) {
       RunOptions options,
       RunnerListener listener)
       throws InterruptedException {
+    boolean anySideCompacts = jobs.stream().anyMatch(job -> job.plan().compacts());
     // the CPU limits and SSH connections of the measurement are closed by now
-    ClusterFactory factory = new ClusterFactory(options, Optional.empty());
+    ClusterFactory factory = new ClusterFactory(options, Optional.empty(), anySideCompacts);
     try (Closer closer = Closer.create()) {
       List<PprofRun> runs = new ArrayList<>();
       for (Job measured : jobs) {

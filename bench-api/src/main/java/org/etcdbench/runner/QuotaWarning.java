@@ -43,8 +43,7 @@ final class QuotaWarning {
   }
 
   private static boolean compacts(Plan plan) {
-    return new EtcdArgs(plan.etcdArgs()).last("auto-compaction-retention").isPresent()
-        || plan.etcdEnv().containsKey("ETCD_AUTO_COMPACTION_RETENTION")
+    return new EtcdArgs(plan.etcdArgs()).compactsAutomatically(plan.etcdEnv())
         || HostPlanner.events(plan).anyMatch(event -> event.action() == Action.COMPACT);
   }
 

@@ -12,6 +12,7 @@ import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.cluster.ClusterProvider;
 import org.etcdbench.cluster.ListedMember;
 import org.etcdbench.core.plan.Plan;
+import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.MemberSetup;
 import org.etcdbench.core.run.RunListener;
@@ -82,12 +83,15 @@ public final class Runner {
         options.site() instanceof Site.Existing site
             ? Optional.of(ExistingMembers.ask(site, options, progress))
             : Optional.empty();
-    ClusterFactory clusters = new ClusterFactory(options, existing);
+    boolean anySideCompacts =
+        experiment.variants().stream()
+            .anyMatch(side -> side.profile().plan(MemberNames.ours()).compacts());
+    ClusterFactory clusters = new ClusterFactory(options, existing, anySideCompacts);
     Planned planned = experiment.plan(new Planning(experiment, options, clusters, progress));
     files.require(planned.jobs(), experiment, options.worker(), existing);
     planned.jobs().forEach(job -> ExistingRanges.requireSupported(job.plan(), experiment, options));
     if (options.dryRun()) {
-      Fetches.of(planned.jobs(), options.environment()).forEach(progress);
+      Fetches.of(planned.jobs(), clusters, options.environment()).forEach(progress);
     }
     boolean startedByUser = Fork.of(options.environment()).isEmpty() && !options.isFurtherWorker();
     if (options.site().managed() && startedByUser) {

@@ -141,15 +141,20 @@ public sealed interface Site {
       /**
        * Returns a provider for a plan.
        *
+       * @param compacts whether the default version must be one without the compaction bug
        * @param failedLogs where to save the logs of members that do not start
        * @param security null for members without TLS and authentication
        */
       ClusterProvider prepare(
-          Plan plan, Path failedLogs, @Nullable LocalSecurity security, Consumer<String> progress)
+          Plan plan,
+          boolean compacts,
+          Path failedLogs,
+          @Nullable LocalSecurity security,
+          Consumer<String> progress)
           throws ClusterException, InterruptedException;
 
       /** The name of the image that a plan's members run. */
-      String image(Plan plan);
+      String image(Plan plan, boolean compacts);
 
       /** Whether the user named the image, rather than at most its version. */
       boolean imageIsNamed();

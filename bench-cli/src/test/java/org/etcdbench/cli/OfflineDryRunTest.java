@@ -20,6 +20,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Downloads go to a proxy that counts its connections, and closes them. */
 @EnabledOnOs(OS.LINUX)
@@ -86,6 +87,22 @@ class OfflineDryRunTest {
 
     assertThat(run.err()).containsOnlyOnce(fetched);
     assertThat(connections).hasValue(0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "run writes -p etcd.args=--auto-compaction-retention=1s",
+        "run writes --against etcd.flags.auto-compaction-retention=1s",
+        "run writes -p etcd.env.ETCD_AUTO_COMPACTION_RETENTION=0,1s",
+        "run writes -p etcd.flags.auto-compaction-retention=1s,0 --cluster docker",
+        "capacity writes --slo p99<1s -p etcd.flags.auto-compaction-retention=1s",
+        "disturb failures --event kill-leader@5s --against etcd.flags.auto-compaction-retention=1s"
+      })
+  void allSidesAvoidTheCompactionBugIfOneCompacts(String command) {
+    assertThat(run(command + " --dry-run").endsWith(ExitCode.OK).err())
+        .contains("3.5.30")
+        .doesNotContain("3.5.16");
   }
 
   @Test

@@ -31,6 +31,7 @@ import org.etcdbench.cluster.ssh.SshSettings;
 import org.etcdbench.cluster.ssh.StandingHosts;
 import org.etcdbench.core.result.HostSetup;
 import org.etcdbench.core.result.derived.MemberSetups;
+import org.etcdbench.core.scenario.EtcdArgs;
 import org.etcdbench.core.scenario.MemberMachine;
 import org.etcdbench.core.util.ShellWords;
 import org.etcdbench.report.write.OperatorFormat;
@@ -159,7 +160,8 @@ public final class UpCommand implements Callable<Integer> {
       OtherEtcdCheck.require(surroundings.environment());
     }
     LocalEtcd local = etcdOptions.local();
-    EtcdBinary etcd = local.find("", surroundings.environment(), Messages.of(spec)::progress);
+    EtcdBinary etcd =
+        local.find("", compacts(), surroundings.environment(), Messages.of(spec)::progress);
     Messages.of(spec).progress("starting " + members + " members");
     StandingCluster cluster =
         clusters.up(
@@ -189,7 +191,7 @@ public final class UpCommand implements Callable<Integer> {
     Map<String, String> environment = surroundings.environment();
     LocalEtcd local = etcdOptions.local();
     Messages messages = Messages.of(spec);
-    EtcdBinary etcd = local.find("", environment, messages::progress);
+    EtcdBinary etcd = local.find("", compacts(), environment, messages::progress);
     SshClusters.Context context =
         new SshClusters.Context(
             environment, surroundings.time(), messages::progress, messages::warning);
@@ -207,6 +209,10 @@ public final class UpCommand implements Callable<Integer> {
           ? runInForeground(clusters, cluster, starter::running)
           : printConnectionInfo(cluster);
     }
+  }
+
+  private boolean compacts() {
+    return new EtcdArgs(etcdArgs).compactsAutomatically(Map.of());
   }
 
   private Life life() {

@@ -30,7 +30,11 @@ record ContainerClusters(
 
   @Override
   public ClusterProvider prepare(
-      Plan plan, Path failedLogs, @Nullable LocalSecurity security, Consumer<String> progress)
+      Plan plan,
+      boolean compacts,
+      Path failedLogs,
+      @Nullable LocalSecurity security,
+      Consumer<String> progress)
       throws ClusterException, InterruptedException {
     if (ContainerClusters.class.getResource("/org/testcontainers/Testcontainers.class") == null) {
       throw new UsageException(
@@ -39,7 +43,7 @@ record ContainerClusters(
               + "-containers.tar.gz where you unpacked etcd-bench, or install the package etcd-bench-containers");
     }
     try {
-      EtcdImage etcd = new EtcdImage(image(plan));
+      EtcdImage etcd = new EtcdImage(image(plan, compacts));
       progress.accept("etcd from image " + etcd.name());
       return DockerClusters.prepare(
           new DockerSettings(
@@ -60,11 +64,11 @@ record ContainerClusters(
   }
 
   @Override
-  public String image(Plan plan) {
+  public String image(Plan plan, boolean compacts) {
     try {
       return image
           .map(EtcdImage::new)
-          .orElseGet(() -> EtcdImage.ofVersion(version.orElse(versionOf(plan))))
+          .orElseGet(() -> EtcdImage.ofVersion(version.orElse(versionOf(plan, compacts))))
           .name();
     } catch (IllegalArgumentException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
@@ -76,8 +80,8 @@ record ContainerClusters(
     return image.isPresent();
   }
 
-  private static String versionOf(Plan plan) {
-    return plan.etcdVersion().isEmpty() && plan.compacts()
+  private static String versionOf(Plan plan, boolean compacts) {
+    return plan.etcdVersion().isEmpty() && compacts
         ? EtcdBinaries.COMPACTING_VERSION
         : plan.etcdVersion();
   }

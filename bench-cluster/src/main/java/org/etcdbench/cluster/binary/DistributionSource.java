@@ -58,10 +58,10 @@ final class DistributionSource implements EtcdSource {
     return search(wanted, Search::run);
   }
 
-  /** Fetches the newest version in any release; empty if the predicate rejects that version. */
-  Optional<EtcdBinary> newest(Predicate<EtcdVersion> worthFetching)
+  /** Fetches the newest match in any release; empty if the predicate rejects its version. */
+  Optional<EtcdBinary> newest(VersionPrefix wanted, Predicate<EtcdVersion> worthFetching)
       throws UnavailableException, InterruptedException {
-    return search(VersionPrefix.LATEST, search -> search.newest(worthFetching));
+    return search(wanted, search -> search.newest(worthFetching));
   }
 
   private interface Query<T> {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.etcdbench.core.time.Time;
@@ -25,6 +26,9 @@ public final class EtcdBinaries {
    * (etcd#19406). It has the same flags as {@link #DEFAULT_VERSION}, and Debian packages it.
    */
   public static final String COMPACTING_VERSION = "3.5.30";
+
+  private static final Set<KnownRegression> OF_UPGRADES =
+      KnownRegression.relevant(/* compacts= */ false);
 
   private static final String OPTION = "--etcd";
 
@@ -113,28 +117,28 @@ public final class EtcdBinaries {
    */
   public EtcdBinary resolve(BinaryRequest request)
       throws EtcdNotFoundException, InterruptedException {
-    return resolve(request, DEFAULT_VERSION, VersionPrefix.MAINTAINED);
+    return resolve(request, /* compacts= */ false);
   }
 
   /** Like {@link #resolve}, with {@link #COMPACTING_VERSION} as the default. */
   public EtcdBinary resolveForCompaction(BinaryRequest request)
       throws EtcdNotFoundException, InterruptedException {
-    return resolve(request, COMPACTING_VERSION, VersionPrefix.COMPACTION_FIXED);
+    return resolve(request, /* compacts= */ true);
   }
 
-  private EtcdBinary resolve(BinaryRequest request, String byDefault, VersionPrefix fallback)
+  private EtcdBinary resolve(BinaryRequest request, boolean compacts)
       throws EtcdNotFoundException, InterruptedException {
     VersionPrefix wanted = request.wanted();
     List<String> reasons = new ArrayList<>();
-    boolean newest = wanted.equals(VersionPrefix.LATEST);
+    Set<KnownRegression> avoided = KnownRegression.relevant(compacts);
+    String byDefault = compacts ? COMPACTING_VERSION : DEFAULT_VERSION;
     Optional<EtcdBinary> found = named(request, reasons);
-    if (found.isEmpty() && newest) {
-      found = latest.find(reasons);
-    } else if (found.isEmpty()) {
+    if (found.isEmpty()) {
+      VersionPrefix fallback = compacts ? VersionPrefix.COMPACTION_FIXED : VersionPrefix.MAINTAINED;
       found =
           wanted.isAny()
-              ? defaultSearch(byDefault, fallback).find(reasons)
-              : search(wanted, reasons);
+              ? defaultSearch(byDefault, fallback.avoiding(avoided)).find(reasons)
+              : search(wanted, avoided, reasons);
     }
     return found.orElseThrow(() -> notFound(wanted, byDefault, reasons));
   }
@@ -144,7 +148,7 @@ public final class EtcdBinaries {
       throws EtcdNotFoundException, InterruptedException {
     VersionPrefix wanted = request.wanted();
     return new Sources(List.of(new ExplicitSource(OPTION, request.explicitPath(), probe), variable))
-        .first(wanted.equals(VersionPrefix.LATEST) ? VersionPrefix.ANY : wanted, reasons);
+        .first(wanted.isLatest() ? VersionPrefix.ANY : wanted, reasons);
   }
 
   /**
@@ -160,16 +164,15 @@ public final class EtcdBinaries {
       return PlannedBinary.of(named.get());
     }
     String byDefault = compacts ? COMPACTING_VERSION : DEFAULT_VERSION;
-    return plan(request.wanted().isAny() ? new VersionPrefix(byDefault) : request.wanted());
+    VersionPrefix wanted =
+        request.wanted().isAny() ? new VersionPrefix(byDefault) : request.wanted();
+    return plan(wanted.avoiding(KnownRegression.relevant(compacts)));
   }
 
   private PlannedBinary plan(VersionPrefix wanted)
       throws EtcdNotFoundException, InterruptedException {
     return new PlannedBinary(
-        wanted,
-        wanted.equals(VersionPrefix.LATEST)
-            ? latest.known()
-            : here.first(wanted, new ArrayList<>()));
+        wanted, wanted.isLatest() ? latest.known(wanted) : here.first(wanted, new ArrayList<>()));
   }
 
   /** Like {@link #resolveUpgrade}, but never uses the network. */
@@ -179,7 +182,7 @@ public final class EtcdBinaries {
     try {
       return PlannedBinary.of(variable.find(wanted));
     } catch (UnavailableException | EtcdNotFoundException e) {
-      return plan(wanted);
+      return plan(wanted.avoiding(OF_UPGRADES));
     }
   }
 
@@ -196,7 +199,8 @@ public final class EtcdBinaries {
     try {
       return variable.find(wanted);
     } catch (UnavailableException | EtcdNotFoundException e) {
-      return search(wanted, reasons).orElseThrow(() -> notFound(wanted, DEFAULT_VERSION, reasons));
+      return search(wanted, OF_UPGRADES, reasons)
+          .orElseThrow(() -> notFound(wanted, DEFAULT_VERSION, reasons));
     }
   }
 
@@ -217,7 +221,42 @@ public final class EtcdBinaries {
     return args.isEmpty() ? Optional.empty() : probe.rejection(etcd.path(), args);
   }
 
-  private Optional<EtcdBinary> search(VersionPrefix wanted, List<String> reasons)
+  /**
+   * Finds a version without these regressions. A partial version may have no other match, so it
+   * gets an affected one as a last resort; {@code latest} never does.
+   */
+  private Optional<EtcdBinary> search(
+      VersionPrefix wanted, Set<KnownRegression> avoided, List<String> reasons)
+      throws EtcdNotFoundException, InterruptedException {
+    VersionPrefix sound = wanted.avoiding(avoided);
+    Optional<EtcdBinary> found =
+        wanted.isLatest() ? latest.find(sound, reasons) : hereOrRemote(sound, reasons);
+    if (found.isPresent() || wanted.isFull()) {
+      return found;
+    }
+    Optional<EtcdBinary> skipped = here.newest(wanted);
+    Optional<KnownRegression> regression =
+        skipped.flatMap(one -> EtcdVersion.parse(one.version())).flatMap(KnownRegression::of);
+    if (regression.isEmpty()) {
+      return Optional.empty();
+    }
+    EtcdBinary affected = skipped.orElseThrow();
+    String problem = "etcd " + affected.version() + " " + regression.get().effect();
+    if (wanted.isLatest()) {
+      reasons.add(problem + "; to use it anyway, specify --etcd-version " + affected.version());
+      return Optional.empty();
+    }
+    String replacement = regression.get().replacement();
+    Optional<EtcdBinary> fixed =
+        new Sources(List.of(latest.upstream())).first(new VersionPrefix(replacement), reasons);
+    String notice = problem + ", but is used because " + replacement + " could not be fetched";
+    return fixed.or(
+        () ->
+            Optional.of(
+                new EtcdBinary(affected.path(), affected.version(), affected.origin(), notice)));
+  }
+
+  private Optional<EtcdBinary> hereOrRemote(VersionPrefix wanted, List<String> reasons)
       throws EtcdNotFoundException, InterruptedException {
     Optional<EtcdBinary> found = here.first(wanted, reasons);
     return found.isPresent() ? found : remote.first(wanted, reasons);

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds the newest release that can be obtained. It asks the network at most once a day.
  *
- * @param stamp a file whose modification time is that of the last search
+ * @param stamp a file with the version that the last search found, modified at that time
  */
 record LatestSearch(
     Sources here, ReleaseSource upstream, DistributionSource packages, Path stamp, Time time) {
@@ -24,14 +24,14 @@ record LatestSearch(
   private static final Duration MAX_AGE = Duration.ofDays(1);
 
   /**
-   * The newest binary; empty if there is none at all.
+   * The newest binary that meets the requirement; empty if there is none.
    *
    * @param reasons gets a line for each source that could not be asked
    */
-  Optional<EtcdBinary> find(List<String> reasons)
+  Optional<EtcdBinary> find(VersionPrefix wanted, List<String> reasons)
       throws EtcdNotFoundException, InterruptedException {
-    Optional<EtcdBinary> local = here.newest(VersionPrefix.LATEST);
-    if (local.isPresent() && searchedRecently()) {
+    Optional<EtcdBinary> local = here.newest(wanted);
+    if (local.filter(this::foundRecently).isPresent()) {
       return local;
     }
     Predicate<EtcdVersion> newer =
@@ -48,7 +48,7 @@ record LatestSearch(
       reasons.add(upstream.name() + ": " + e.reason());
     }
     try {
-      return remembered(packages.newest(newer).or(() -> local))
+      return remembered(packages.newest(wanted, newer).or(() -> local))
           .map(found -> limited(found, "upstream's releases"));
     } catch (UnavailableException e) {
       reasons.add(packages.name() + ": " + e.reason());
@@ -58,8 +58,9 @@ record LatestSearch(
   }
 
   /** The newest binary, if a recent search makes another unnecessary. */
-  Optional<EtcdBinary> known() throws EtcdNotFoundException, InterruptedException {
-    return searchedRecently() ? here.newest(VersionPrefix.LATEST) : Optional.empty();
+  Optional<EtcdBinary> known(VersionPrefix wanted)
+      throws EtcdNotFoundException, InterruptedException {
+    return here.newest(wanted).filter(this::foundRecently);
   }
 
   private static EtcdBinary limited(EtcdBinary found, String unreachable) {
@@ -74,16 +75,25 @@ record LatestSearch(
             + " could not be reached");
   }
 
-  private boolean searchedRecently() {
+  /** If the last search found a version that is gone or avoided, it says nothing about the rest. */
+  private boolean foundRecently(EtcdBinary newest) {
     Duration passed =
         Duration.between(Instant.ofEpochMilli(stamp.toFile().lastModified()), time.now());
-    return !passed.isNegative() && passed.compareTo(MAX_AGE) < 0;
+    try {
+      return !passed.isNegative()
+          && passed.compareTo(MAX_AGE) < 0
+          && Files.readString(stamp).equals(newest.version());
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   private Optional<EtcdBinary> remembered(Optional<EtcdBinary> found) {
     try {
       Files.createDirectories(stamp.resolveSibling(""));
-      Files.setLastModifiedTime(Files.writeString(stamp, ""), FileTime.from(time.now()));
+      Files.setLastModifiedTime(
+          Files.writeString(stamp, found.map(EtcdBinary::version).orElse("")),
+          FileTime.from(time.now()));
     } catch (IOException e) {
       log.debug("cannot write {}, so the next start searches again", stamp, e);
     }

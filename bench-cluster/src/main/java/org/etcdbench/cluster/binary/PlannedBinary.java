@@ -27,7 +27,7 @@ public record PlannedBinary(VersionPrefix wanted, Optional<EtcdBinary> file) {
       return Optional.empty();
     }
     return Optional.of(
-        wanted.equals(VersionPrefix.LATEST)
+        wanted.isLatest()
             ? "A real run would look up the latest release of etcd, and download it unless it is cached."
             : "A real run would download etcd " + wanted.text() + ", which is not cached.");
   }

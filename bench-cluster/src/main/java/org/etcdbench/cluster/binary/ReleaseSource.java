@@ -23,7 +23,7 @@ final class ReleaseSource implements EtcdSource {
   static final URI UPSTREAM = URI.create("https://github.com/etcd-io/etcd/releases/download/");
 
   /** Upstream's release script marks only 3.5 patches as latest, so that mark can be older. */
-  private static final EtcdVersion NEWEST_KNOWN = new EtcdVersion(3, 7, 1, "");
+  private static final EtcdVersion NEWEST_KNOWN = new EtcdVersion(3, 7, 5, "");
 
   private static final Pattern RELEASE_FILE = Pattern.compile("etcd-v(\\d+\\.\\d+\\.\\d+)-linux-");
   private static final Duration SUMS_LIMIT = Duration.ofMinutes(1);

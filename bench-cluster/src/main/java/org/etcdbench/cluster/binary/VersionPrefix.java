@@ -1,12 +1,15 @@
 package org.etcdbench.cluster.binary;
 
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
  * A version requirement. {@code 3.5} matches 3.5.16 but not 3.50.1, a full version matches exactly,
  * and an empty string matches any version.
+ *
+ * @param avoided versions with these regressions do not match
  */
-public record VersionPrefix(String text) {
+public record VersionPrefix(String text, Set<KnownRegression> avoided) {
   /** Matches any version. */
   public static final VersionPrefix ANY = new VersionPrefix("");
 
@@ -25,6 +28,15 @@ public record VersionPrefix(String text) {
   private static final Pattern PARTIAL =
       Pattern.compile("(0|[1-9]\\d{0,5})(\\.(0|[1-9]\\d{0,5}))?");
 
+  public VersionPrefix {
+    avoided = Set.copyOf(avoided);
+  }
+
+  /** A requirement that accepts versions with known regressions. */
+  public VersionPrefix(String text) {
+    this(text, Set.of());
+  }
+
   /**
    * Parses a version requirement.
    *
@@ -33,7 +45,7 @@ public record VersionPrefix(String text) {
   public static VersionPrefix parse(String text) {
     VersionPrefix prefix = new VersionPrefix(text);
     if (!prefix.isAny()
-        && !prefix.equals(LATEST)
+        && !prefix.isLatest()
         && !prefix.isFull()
         && !PARTIAL.matcher(text).matches()) {
       throw new IllegalArgumentException(
@@ -49,19 +61,31 @@ public record VersionPrefix(String text) {
     return text.isEmpty();
   }
 
+  boolean isLatest() {
+    return text.equals(LATEST.text);
+  }
+
+  /** Returns a copy that excludes versions with these regressions, unless it names exactly one. */
+  VersionPrefix avoiding(Set<KnownRegression> regressions) {
+    return isFull() ? this : new VersionPrefix(text, regressions);
+  }
+
   /** Whether exactly one version matches. */
   boolean isFull() {
     return EtcdVersion.parse(text).isPresent();
   }
 
   boolean matches(EtcdVersion version) {
-    if (equals(LATEST)) {
+    if (KnownRegression.of(version).filter(avoided::contains).isPresent()) {
+      return false;
+    }
+    if (isLatest()) {
       return !version.suffix().startsWith("-");
     }
-    if (equals(MAINTAINED)) {
+    if (text.equals(MAINTAINED.text)) {
       return version.compareTo(OLDEST_MAINTAINED) >= 0;
     }
-    if (equals(COMPACTION_FIXED)) {
+    if (text.equals(COMPACTION_FIXED.text)) {
       return version.compareTo(OLDEST_FIXED) >= 0;
     }
     if (isAny() || isFull()) {

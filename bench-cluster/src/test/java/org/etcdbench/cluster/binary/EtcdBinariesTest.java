@@ -117,6 +117,47 @@ class EtcdBinariesTest {
         .startsWith("using etcd 3.5.16 instead of 3.5.30, which could not be fetched");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "latest, false, 3.6.4 3.7.0 3.7.2, 3.6.4",
+    "latest, false, 3.6.4 3.7.3, 3.7.3",
+    "latest, false, 3.5.15 3.5.16, 3.5.16",
+    "latest, true, 3.5.15 3.5.16, 3.5.15",
+    "3.7, false, 3.7.3, 3.7.3",
+    "3, false, 3.6.4, 3.6.4",
+    "3.7.1, false, 3.7.3, 3.7.1",
+    "'', false, 3.6.4, 3.6.4"
+  })
+  void avoidsAKnownRegressionUnlessItIsNamed(
+      String asked, boolean compacts, String cached, String chosen, @TempDir Path dir)
+      throws Exception {
+    Scripts.etcd(dir.resolve("bin/etcd"), "3.7.1");
+    for (String version : cached.split(" ", -1)) {
+      Scripts.etcd(dir.resolve("cache/etcd/" + version + "/etcd"), version);
+    }
+    EtcdBinaries binaries = binaries(path(dir), dir);
+    BinaryRequest request = new BinaryRequest(null, asked);
+
+    EtcdBinary found =
+        compacts ? binaries.resolveForCompaction(request) : binaries.resolve(request);
+
+    assertThat(found.version()).isEqualTo(chosen);
+  }
+
+  @Test
+  void aKnownRegressionIsALastResortForAPartialVersionButNotForLatest(@TempDir Path dir)
+      throws Exception {
+    Path affected = Scripts.etcd(dir.resolve("bin/etcd"), "3.7.1");
+    Files.createSymbolicLink(dir.resolve("bin/tar"), Components.program("tar"));
+    EtcdBinaries binaries = binaries(path(dir), dir);
+
+    assertThat(binaries.resolve(new BinaryRequest(null, "3.7")).notice()).contains("etcd#22607");
+    assertThat(steps).containsExactly("fetching http://127.0.0.1:1/v3.7.5/SHA256SUMS");
+    assertThat(binaries.resolve(new BinaryRequest(affected, "3.7")).notice()).isNull();
+    assertThatThrownBy(() -> binaries.resolve(new BinaryRequest(null, "latest")))
+        .hasMessageContaining("--etcd-version 3.7.1");
+  }
+
   @Test
   void explainsAFallbackToTheNewestVersion(@TempDir Path dir) throws Exception {
     Scripts.etcd(dir.resolve("bin/etcd"), "3.5.9");

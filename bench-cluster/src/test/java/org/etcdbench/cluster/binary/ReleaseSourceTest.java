@@ -12,6 +12,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.etcdbench.core.time.ManualTime;
 import org.etcdbench.core.time.SimulatedTime;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.AfterEach;
@@ -183,13 +185,32 @@ class ReleaseSourceTest {
     publish(release, sha256(release));
     files.put("/latest/download/SHA256SUMS", files.get(SUMS));
 
-    assertThat(latest(dir, time).find(new ArrayList<>()).orElseThrow().version())
+    assertThat(
+            latest(dir, time).find(VersionPrefix.LATEST, new ArrayList<>()).orElseThrow().version())
         .isEqualTo("9.9.9");
     files.clear();
-    assertThat(latest(dir, time).find(new ArrayList<>()).orElseThrow().notice()).isNull();
+    assertThat(
+            latest(dir, time).find(VersionPrefix.LATEST, new ArrayList<>()).orElseThrow().notice())
+        .isNull();
     time.sleep(Duration.ofDays(1));
-    assertThat(latest(dir, time).find(new ArrayList<>()).orElseThrow().notice())
+    assertThat(
+            latest(dir, time).find(VersionPrefix.LATEST, new ArrayList<>()).orElseThrow().notice())
         .startsWith("using etcd 9.9.9 as the latest version, because");
+  }
+
+  @Test
+  void aRecentSearchThatFoundAnAvoidedReleaseIsRepeated(@TempDir Path dir) throws Exception {
+    Scripts.etcd(dir.resolve("cache/etcd/3.5.30/etcd"), "3.5.30");
+    Scripts.etcd(dir.resolve("cache/etcd/3.7.1/etcd"), "3.7.1");
+    Time time = new ManualTime();
+    Files.setLastModifiedTime(Files.createFile(dir.resolve("stamp")), FileTime.from(time.now()));
+    byte[] release = release(dir, "9.9.9");
+    publish(release, sha256(release));
+    files.put("/latest/download/SHA256SUMS", files.get(SUMS));
+    VersionPrefix wanted = VersionPrefix.LATEST.avoiding(KnownRegression.relevant(false));
+
+    assertThat(latest(dir, time).find(wanted, new ArrayList<>()).orElseThrow().version())
+        .isEqualTo("9.9.9");
   }
 
   @Test
@@ -198,7 +219,7 @@ class ReleaseSourceTest {
     String sums = "0".repeat(64) + "  etcd-v3.5.33-linux-amd64.tar.gz\n";
     files.put("/latest/download/SHA256SUMS", sums.getBytes(StandardCharsets.UTF_8));
 
-    assertThat(source(dir).latest()).hasToString("3.7.1");
+    assertThat(source(dir).latest()).hasToString("3.7.5");
   }
 
   private void publish(byte[] release, String checksum) {

@@ -12,6 +12,7 @@ import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.core.scenario.EtcdArgs;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.MemberMachine;
@@ -240,9 +241,13 @@ public record Plan(
                 iterations.count() == 0 || iterations.length() instanceof IterationLength.Time);
   }
 
-  /** Whether a test compacts under load: at an interval, as API servers do, or as an event. */
+  /**
+   * Whether the history is compacted under load: by the members themselves, at an interval, as API
+   * servers do, or as an event.
+   */
   public boolean compacts() {
-    return scenarios.stream()
+    return new EtcdArgs(etcdArgs).compactsAutomatically(etcdEnv)
+        || scenarios.stream()
             .anyMatch(test -> test.compaction() != null || test.apiServers().isPresent())
         || source.script().stream()
             .anyMatch(event -> DisturbEvent.parse(event).action() == Action.COMPACT);

@@ -58,6 +58,26 @@ class ShippedProfilesTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          etcd.args=--auto-compaction-retention=1s                               | true
+          etcd.args=--auto-compaction-retention,1000                             | true
+          etcd.flags.auto-compaction-retention=0.5h                              | true
+          etcd.env.ETCD_AUTO_COMPACTION_RETENTION=5m                             | true
+          etcd.args=--auto-compaction-retention=0                                | false
+          etcd.args=--auto-compaction-retention=1,--auto-compaction-retention=0s | false
+          etcd.env.ETCD_AUTO_COMPACTION_RETENTION=0h0m                           | false
+          etcd.env.ETCD_AUTO_COMPACTION_MODE=revision                            | false
+          """)
+  void aProfileCompactsIfItsMembersHaveARetention(String override, boolean compacts) {
+    String writes = BuiltInProfiles.text("writes").orElseThrow();
+
+    assertThat(TestProfiles.plan(writes, override).compacts()).isEqualTo(compacts);
+  }
+
   @Test
   void aProfileCompactsIfAnyOfItsTestsHasAnInterval() throws ProfileException {
     String writes = BuiltInProfiles.text("writes").orElseThrow();

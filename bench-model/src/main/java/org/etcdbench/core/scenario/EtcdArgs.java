@@ -1,6 +1,7 @@
 package org.etcdbench.core.scenario;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -12,6 +13,7 @@ import java.util.regex.Pattern;
 public record EtcdArgs(List<String> list) {
   private static final Pattern OPTION = Pattern.compile("--?([^=]+)(?:=(.*))?");
   private static final Pattern NAME = Pattern.compile("--?[a-z]");
+  private static final Pattern NOT_ZERO = Pattern.compile("[1-9]");
 
   public EtcdArgs {
     list = List.copyOf(list);
@@ -33,6 +35,17 @@ public record EtcdArgs(List<String> list) {
       }
     }
     return last;
+  }
+
+  /**
+   * Whether a member with these arguments and variables compacts its history by itself. The
+   * retention is a count or a Go duration, and any spelling of zero turns compaction off.
+   */
+  public boolean compactsAutomatically(Map<String, String> variables) {
+    String retention =
+        last("auto-compaction-retention")
+            .orElse(variables.getOrDefault("ETCD_AUTO_COMPACTION_RETENTION", ""));
+    return NOT_ZERO.matcher(retention).find();
   }
 
   /** The last value of each option, sorted by name. An option without a value is {@code true}. */

@@ -304,7 +304,7 @@ public final class NestedSettings {
           .describedAs(
               "etcd version to run, either full (`3.5.12`), partial (`3.5`) or `latest`. With a list, the run alternates between the versions. With `--endpoints` or `--image`, the members must already have this version.")
           .ifAbsent(
-              "`3.5.16`, or `3.5.30` in a profile with `api-servers`, `compact-interval` or a `compact` event");
+              "`3.5.16`, or `3.5.30` in a profile with `api-servers`, `compact-interval`, a `compact` event or automatic compaction");
   public static final Setting<String> ETCD_ARGS =
       ETCD.entry("args", notBlank("an etcd argument"))
           .describedAs(
