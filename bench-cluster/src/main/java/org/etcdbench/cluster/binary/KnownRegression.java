@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Releases that are slower because of a bug. A search avoids them unless the user names one. */
+@SuppressWarnings("ImmutableEnumChecker") // EtcdVersion is immutable
 enum KnownRegression {
   COMPACTION(
       new EtcdVersion(3, 5, 16, ""),
