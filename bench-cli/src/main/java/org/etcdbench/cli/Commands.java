@@ -72,7 +72,7 @@ final class Commands {
         new Entry(CompareCommand.class, () -> new CompareCommand(with)),
         new Entry(PredictCommand.class, () -> new PredictCommand(with)),
         new Entry(GateCommand.class, () -> new GateCommand(with)),
-        new Entry(TrendCommand.class, () -> new TrendCommand()),
+        new Entry(TrendCommand.class, () -> new TrendCommand(with)),
         new Entry(ImportCommand.class, () -> new ImportCommand(with)),
         new Entry(DiagnoseCommand.class, () -> new DiagnoseCommand(with)),
         new Entry(LogsCommand.class, () -> new LogsCommand(with)),

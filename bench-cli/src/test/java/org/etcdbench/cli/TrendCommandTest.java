@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.result.PairSamples;
+import org.etcdbench.report.trend.Skipped;
 import org.etcdbench.report.trend.Trend;
 import org.etcdbench.report.trend.TrendJson;
 import org.etcdbench.report.trend.TrendSettings;
@@ -258,7 +259,7 @@ class TrendCommandTest {
     PairSamples nights = new PairSamples().add(4, 1).add(4, 1.2);
     KeptResults.keepAll(directory, nights.results());
     StringBuilder expected = new StringBuilder();
-    TrendJson.write(Trend.of(nights.summaries(), TrendSettings.defaults()), List.of(), expected);
+    TrendJson.write(Trend.of(nights.summaries(), TrendSettings.defaults()), Skipped.NONE, expected);
 
     assertThat(trend("--json").out()).isEqualTo(expected.toString());
     assertThat(trend("--json").out()).isEqualTo(expected.toString());

@@ -5,6 +5,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -110,6 +112,38 @@ record ResultsDirectory(
 
   Path directoryOf(ResultSummary result) {
     return Objects.requireNonNull(directories.get(result.id()));
+  }
+
+  /**
+   * The skipped entry that is newer than every measured result, if any. An unreadable result has no
+   * start time, so its name or the {@code latest} link must tell.
+   *
+   * @param skipped sorted names
+   */
+  static Optional<String> newest(Path directory, List<String> skipped, List<ResultSummary> used) {
+    String usedUpTo =
+        ResultStore.id(
+            used.stream()
+                .filter(result -> !result.scenarios().isEmpty())
+                .map(ResultSummary::startedAt)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.EPOCH),
+            "");
+    return skipped.stream()
+        .filter(
+            name ->
+                RESULT_NAME.matcher(name).matches()
+                    ? name.compareTo(usedUpTo) > 0
+                    : isLatest(directory.resolve(name)))
+        .reduce((earlier, later) -> later);
+  }
+
+  private static boolean isLatest(Path path) {
+    try {
+      return Files.isSameFile(path, path.resolveSibling(LatestLink.NAME));
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   private static List<Path> list(Path directory) {

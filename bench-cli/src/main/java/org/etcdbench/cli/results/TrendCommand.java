@@ -6,6 +6,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.help.Usage.Exit;
+import org.etcdbench.core.result.SetupDifferences;
+import org.etcdbench.core.result.store.Baselines;
+import org.etcdbench.core.util.ShellWords;
+import org.etcdbench.report.trend.Skipped;
 import java.util.concurrent.Callable;
 import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.DocumentPrinter;
@@ -49,10 +56,20 @@ import picocli.CommandLine.Spec;
       "etcd-bench trend results --html trend.html",
       "etcd-bench trend results --fail-on-regression"
     },
-    commonOptions = {"--last", "--rows", "--html", "--fail-on-regression", "--full", "-o"})
+    commonOptions = {"--last", "--rows", "--html", "--fail-on-regression", "--full", "-o"},
+    exitCodes = {
+      @Exit(code = ExitCode.OK, meaning = "Done; with --fail-on-regression, no loss remains"),
+      @Exit(code = ExitCode.USAGE, meaning = "Usage error, or no usable result"),
+      @Exit(code = ExitCode.REGRESSION, meaning = "With --fail-on-regression, a loss remains"),
+      @Exit(
+          code = ExitCode.INVALID,
+          meaning = "With --fail-on-regression, the newest result is unreadable or incomplete")
+    })
 public final class TrendCommand implements Callable<Integer> {
   private static final String OTAVA = "--otava";
   private static final String HTML = "--html";
+
+  private final Surroundings surroundings;
 
   @Spec private CommandSpec spec;
   @Mixin private RowFilterOption rows;
@@ -107,8 +124,12 @@ public final class TrendCommand implements Callable<Integer> {
   @Option(
       names = "--fail-on-regression",
       description =
-          "Exit with 10 if the latest confirmed change in any metric is a regression. Only tests that are in the newest result for their profile and machine count.")
+          "Exit with 10 if any metric has a confirmed loss that has neither ended nor been accepted. Otherwise, exit with 13 if the newest result is unreadable or incomplete. Only tests that are in the newest result for their profile, machine and cluster count.")
   private boolean failOnRegression;
+
+  public TrendCommand(Surroundings surroundings) {
+    this.surroundings = surroundings;
+  }
 
   @Override
   public Integer call() throws IOException {
@@ -123,15 +144,20 @@ public final class TrendCommand implements Callable<Integer> {
         ResultsDirectory.read(directory, service ? new Summaries() : Summaries.ofResponseTimes());
     PrintWriter err = spec.commandLine().getErr();
     Pairs pairs = new Pairs(read.results());
-    List<String> skipped = reportSkipped(read, pairs);
+    Skipped skipped = reportSkipped(read, pairs);
     List<ResultSummary> results = pairs.last(last == null ? read.results().size() : last);
     if (results.stream().allMatch(result -> result.scenarios().isEmpty())) {
       throw new UsageException(
           directory
               + ": contains no tests measured by etcd-bench; imported results cannot be used for a trend");
     }
-    Trend trend = Options.read(RowFilterOption.ROWS, () -> Trend.of(results, settings));
+    Set<String> accepted = accepted();
+    SetupDifferences differences = SetupDifferences.among(read.results());
+    Trend trend = Options.read(RowFilterOption.ROWS, () -> Trend.of(results, settings, differences, accepted));
     print(trend, skipped);
+    if (failOnRegression && !json.asked()) {
+      printHowToAccept(trend, read);
+    }
     spec.commandLine().getOut().flush();
     SideFiles side = new SideFiles(err);
     if (otava != null) {
@@ -146,8 +172,39 @@ public final class TrendCommand implements Callable<Integer> {
           OutputKind.TREND_PAGE,
           CommandOutput.page(page, out -> TrendJson.write(trend, skipped, out)));
     }
-    boolean worse = failOnRegression && !trend.regressions().isEmpty();
-    return side.code(worse ? ExitCode.REGRESSION : ExitCode.OK);
+    return side.code(failOnRegression ? code(trend, skipped) : ExitCode.OK);
+  }
+
+  private static int code(Trend trend, Skipped skipped) {
+    if (!trend.failing().isEmpty()) {
+      return ExitCode.REGRESSION;
+    }
+    return skipped.newest().isPresent() ? ExitCode.INVALID : ExitCode.OK;
+  }
+
+  private Set<String> accepted() {
+    try {
+      return new Baselines(directory).accepted();
+    } catch (IOException e) {
+      throw new UsageException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Not on the page, which users forward, because a path can name its user. */
+  private void printHowToAccept(Trend trend, ResultsDirectory read) {
+    PrintWriter out = spec.commandLine().getOut();
+    List<ResultSummary> results = trend.toAccept();
+    if (!results.isEmpty()) {
+      out.println();
+      out.println("If the loss is intended, accept it:");
+    }
+    for (ResultSummary result : results) {
+      out.println(
+          "  "
+              + ShellWords.quoted(surroundings.screen().program())
+              + " gate --accept "
+              + ShellWords.quoted(read.directoryOf(result).toAbsolutePath().normalize().toString()));
+    }
   }
 
   /**
@@ -199,8 +256,8 @@ public final class TrendCommand implements Callable<Integer> {
     }
   }
 
-  /** Prints why each result is left out, and returns their names. */
-  private List<String> reportSkipped(ResultsDirectory read, Pairs pairs) {
+  /** Prints why each result is left out, and returns them. */
+  private Skipped reportSkipped(ResultsDirectory read, Pairs pairs) {
     PrintWriter err = spec.commandLine().getErr();
     read.problems().forEach(err::println);
     List<String> names = new ArrayList<>(read.unusable());
@@ -208,10 +265,11 @@ public final class TrendCommand implements Callable<Integer> {
       err.println(side.id() + ": skipped, because the other side of its pair is missing");
       names.add(side.id());
     }
-    return names.stream().sorted().toList();
+    names.sort(null);
+    return new Skipped(names, ResultsDirectory.newest(directory, names, pairs.followed()));
   }
 
-  private void print(Trend trend, List<String> skipped) {
+  private void print(Trend trend, Skipped skipped) {
     if (json.asked()) {
       CommandOutput.print(spec, out -> TrendJson.write(trend, skipped, out));
     } else {

@@ -55,9 +55,11 @@ final class FindingTable {
   /** The size of a change, followed by {@code ?} while it awaits confirmation. */
   static Table.Cell change(TrendFinding finding) {
     String size = Units.signedPercent(finding.changePct(), finding.decimals());
-    return finding.badge() == TrendAnswer.Badge.WAIT
-        ? Table.Cell.of(ChangeFormat.marked(size, false))
-        : new Table.Cell(size, "", finding.worse() ? Tone.BAD : Tone.GOOD);
+    return switch (finding.badge()) {
+      case WAIT -> Table.Cell.of(ChangeFormat.marked(size, false));
+      case ACCEPTED -> Table.Cell.of(size);
+      default -> new Table.Cell(size, "", finding.worse() ? Tone.BAD : Tone.GOOD);
+    };
   }
 
   /**

@@ -9,7 +9,9 @@ import java.util.stream.IntStream;
  *
  * <p>A point is an outlier if fewer than two of its four nearest neighbours have a similar value.
  * Three similar points out of five therefore form a level. Similarity is based on the median
- * difference between adjacent points, which is robust to outliers and changes.
+ * difference between adjacent points, which is robust to outliers and changes. A level that is
+ * noisier than the whole series uses its own noise, and no level loses so many points that it could
+ * not confirm a change.
  */
 final class Outliers {
   private static final int NEIGHBOURS_PER_SIDE = 2;
@@ -20,18 +22,7 @@ final class Outliers {
   /** If more than one point in this many is an outlier, the outliers count as normal noise. */
   private static final int MIN_POINTS_PER_OUTLIER = 5;
 
-  private final double[] series;
-  private final double limit;
-
-  private Outliers(double[] series) {
-    this.series = series;
-    double[] steps =
-        IntStream.range(1, series.length)
-            .mapToDouble(i -> Math.abs(series[i] - series[i - 1]))
-            .toArray();
-    // a difference of two points has sqrt(2) times the deviation of one point
-    this.limit = Spikes.limit(Spikes.median(steps) / Math.sqrt(2));
-  }
+  private Outliers() {}
 
   /** Returns whether each point is an outlier. */
   static boolean[] in(double[] series) {
@@ -39,13 +30,58 @@ final class Outliers {
     if (series.length < Spikes.MIN_POINTS) {
       return outlier;
     }
-    Outliers points = new Outliers(series);
+    double limit = Spikes.limit(medianDeviation(series));
     int count = 0;
-    for (int i = 0; i < series.length; i++) {
-      outlier[i] = points.outlier(i);
-      count += outlier[i] ? 1 : 0;
+    int from = 0;
+    for (int to = 1; to <= series.length; to++) {
+      if (to == series.length || separates(series, to, limit)) {
+        int[] found = inLevel(series, from, to, limit);
+        Arrays.stream(found).forEach(point -> outlier[point] = true);
+        count += found.length;
+        from = to;
+      }
     }
     return count * MIN_POINTS_PER_OUTLIER > series.length ? new boolean[series.length] : outlier;
+  }
+
+  /** Estimates the median absolute deviation from adjacent points; 0 for a single point. */
+  static double medianDeviation(double[] series) {
+    double[] steps =
+        IntStream.range(1, series.length)
+            .mapToDouble(i -> Math.abs(series[i] - series[i - 1]))
+            .toArray();
+    // a difference of two points has sqrt(2) times the deviation of one point
+    return steps.length == 0 ? 0 : Spikes.median(steps) / Math.sqrt(2);
+  }
+
+  /** Whether the three points from this index on are all above or all below the three before. */
+  private static boolean separates(double[] series, int at, double limit) {
+    int side = LastingChanges.MIN_POINTS;
+    if (at < side || at + side > series.length) {
+      return false;
+    }
+    boolean above = true;
+    boolean below = true;
+    for (int before = at - side; before < at; before++) {
+      for (int after = at; after < at + side; after++) {
+        above &= series[after] - series[before] > limit;
+        below &= series[before] - series[after] > limit;
+      }
+    }
+    return above || below;
+  }
+
+  private static int[] inLevel(double[] series, int from, int to, double leastLimit) {
+    double[] level = Arrays.copyOfRange(series, from, to);
+    double median = Spikes.median(level.clone());
+    // a spike spoils half of the steps of a short level, and drift spoils the distances
+    double deviation =
+        Math.min(
+            medianDeviation(level),
+            Spikes.median(Arrays.stream(level).map(log -> Math.abs(log - median)).toArray()));
+    double limit = Math.max(leastLimit, Spikes.limit(deviation));
+    int[] found = IntStream.range(from, to).filter(i -> outlier(series, i, limit)).toArray();
+    return level.length - found.length < LastingChanges.MIN_POINTS ? new int[0] : found;
   }
 
   /** The indices of the points that are not outliers. */
@@ -55,7 +91,7 @@ final class Outliers {
   }
 
   /** Allows for missing neighbours, because a level may extend past either end of the series. */
-  private boolean outlier(int point) {
+  private static boolean outlier(double[] series, int point, double limit) {
     int last = series.length - 1;
     int near = 0;
     for (int i = Math.max(0, point - NEIGHBOURS_PER_SIDE);

@@ -1,5 +1,7 @@
 package org.etcdbench.report.trend;
 
+import com.google.common.primitives.Ints;
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -13,24 +15,81 @@ import org.etcdbench.report.trend.TrendChange.Meaning;
 /**
  * The changes and spikes of a series, in chronological order. The analysis uses logarithms, because
  * noise is multiplicative and a factor should count equally in both directions.
+ *
+ * @param counted the indices of the points that decide the standing, in ascending order
  */
-record SeriesAnalysis(List<TrendChange> changes, List<TrendSpike> spikes) {
+record SeriesAnalysis(
+    List<TrendChange> changes, List<TrendSpike> spikes, List<Integer> counted, Standing standing) {
 
-  /** Each set of comparable points is analyzed alone. */
+  /**
+   * Each set of comparable points is analyzed alone.
+   *
+   * @param acceptedIds the IDs of the accepted results
+   */
   static SeriesAnalysis of(
-      List<TrendPoint> points, Stretches stretches, Metric metric, Limits limits) {
-    List<TrendChange> changes = new ArrayList<>();
-    List<TrendSpike> spikes = new ArrayList<>();
-    for (int[] indices : stretches.groups()) {
-      double[] logs =
-          Arrays.stream(indices).mapToDouble(i -> Math.log(points.get(i).score())).toArray();
-      List<ChangePoint> found = LastingChanges.find(logs, limits);
-      changes.addAll(changes(logs, found, metric.better(), indices));
-      spikes.addAll(spikes(logs, found, indices, points.size() - 1));
+      List<TrendPoint> points,
+      Stretches stretches,
+      Metric metric,
+      Limits limits,
+      Set<String> acceptedIds) {
+    List<SeriesAnalysis> groups =
+        stretches.groups().stream()
+            .map(indices -> ofGroup(points, indices, metric, limits, acceptedIds))
+            .toList();
+    SeriesAnalysis deciding = deciding(groups, points);
+    return new SeriesAnalysis(
+        groups.stream()
+            .flatMap(group -> group.changes.stream())
+            .sorted(Comparator.comparingInt(TrendChange::index))
+            .toList(),
+        groups.stream()
+            .flatMap(group -> group.spikes.stream())
+            .sorted(Comparator.comparingInt(TrendSpike::index))
+            .toList(),
+        deciding.counted,
+        deciding.standing);
+  }
+
+  private static SeriesAnalysis ofGroup(
+      List<TrendPoint> points, int[] indices, Metric metric, Limits limits, Set<String> acceptedIds) {
+    double[] logs =
+        Arrays.stream(indices).mapToDouble(i -> Math.log(points.get(i).score())).toArray();
+    List<ChangePoint> found = LastingChanges.find(logs, limits);
+    int[] accepted =
+        IntStream.range(0, indices.length)
+            .filter(i -> acceptedIds.contains(points.get(indices[i]).resultId()))
+            .toArray();
+    double[] costs =
+        metric.better() == Better.HIGHER ? Arrays.stream(logs).map(log -> -log).toArray() : logs;
+    Standing standing = new Levels(costs, accepted, limits).standing(found);
+    return new SeriesAnalysis(
+        changes(logs, found, metric.better(), indices),
+        spikes(logs, found, indices, points.size() - 1),
+        Ints.asList(indices),
+        new Standing(standing.kind(), indices[standing.acceptedUpTo()]));
+  }
+
+  /**
+   * The group with the latest reference or method. Moving the reference accepts a regression only
+   * from the second result on, because a single one can be a mistake or an experiment.
+   */
+  private static SeriesAnalysis deciding(List<SeriesAnalysis> groups, List<TrendPoint> points) {
+    int last = points.size() - 1;
+    SeriesAnalysis latest = groupOf(last, groups);
+    if (last < 1 || points.get(last).pair().isEmpty() || latest.standing.fails()) {
+      return latest;
     }
-    changes.sort(Comparator.comparingInt(TrendChange::index));
-    spikes.sort(Comparator.comparingInt(TrendSpike::index));
-    return new SeriesAnalysis(changes, spikes);
+    SeriesAnalysis before = groupOf(last - 1, groups);
+    return before.standing.fails() ? before : latest;
+  }
+
+  private static SeriesAnalysis groupOf(int point, List<SeriesAnalysis> groups) {
+    return groups.stream()
+        .filter(group -> group.counted.contains(point))
+        .findFirst()
+        .orElse(
+            new SeriesAnalysis(
+                List.of(), List.of(), List.of(), new Standing(Standing.Kind.UNCHANGED, 0)));
   }
 
   /** The values of a segment, excluding outliers. */

@@ -2,6 +2,11 @@ package org.etcdbench.report.trend;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.etcdbench.core.result.SetupDifferences;
+import org.etcdbench.report.util.Groups;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,30 +36,65 @@ final class SeriesBuilder {
   private record Labelled(TestBed bed, String label, List<MeasuredRow> row, boolean capacity) {}
 
   private final TrendSettings settings;
+  private final Set<String> acceptedIds;
   private final Map<RowKey, List<MeasuredRow>> rows = new LinkedHashMap<>();
 
   /** Caches rows by scenario, because keys are slow to build and most results share scenarios. */
   private final Map<TestBed, IdentityHashMap<Scenario, List<MeasuredRow>>> byScenario =
       new HashMap<>();
 
-  /** The newest result per test bed, so that a result from elsewhere cannot hide a regression. */
-  private final Map<TestBed, ResultSummary> newest = new LinkedHashMap<>();
+  /**
+   * For each test bed, the IDs of its newest result with a valid test and of any later ones. So
+   * neither a result from elsewhere nor an invalid one can hide a regression.
+   */
+  private final Map<TestBed, Set<String>> newest = new HashMap<>();
 
-  private SeriesBuilder(TrendSettings settings) {
+  private SeriesBuilder(TrendSettings settings, Set<String> acceptedIds) {
     this.settings = settings;
+    this.acceptedIds = acceptedIds;
   }
 
   /** Builds the series from results in chronological order. */
-  static List<TrendSeries> build(List<ResultSummary> results, TrendSettings settings) {
-    SeriesBuilder builder = new SeriesBuilder(settings);
+  static List<TrendSeries> build(
+      List<ResultSummary> results,
+      TrendSettings settings,
+      SetupDifferences differences,
+      Set<String> acceptedOrigins) {
     Pairs pairs = new Pairs(results);
-    pairs.followed().forEach(result -> builder.add(result, pairs.of(result)));
+    List<ResultSummary> followed = pairs.followed();
+    // a pair is compared with its own reference, and accepted by moving that
+    List<ResultSummary> alone = followed.stream().filter(one -> pairs.of(one).isEmpty()).toList();
+    Map<String, TestBed> beds = new HashMap<>();
+    Groups.by(alone, TestBed::of)
+        .forEach(
+            (bed, ofBed) -> {
+              Map<String, String> setups = Setups.names(ofBed, differences);
+              ofBed.forEach(
+                  one -> beds.put(one.id(), bed.withSetup(setups.getOrDefault(one.id(), ""))));
+            });
+    SeriesBuilder builder =
+        new SeriesBuilder(
+            settings,
+            alone.stream()
+                .filter(one -> acceptedOrigins.contains(one.originId()))
+                .map(ResultSummary::id)
+                .collect(Collectors.toSet()));
+    for (ResultSummary result : followed) {
+      Optional<Pairs.Pair> pair = pairs.of(result);
+      builder.add(
+          pair.map(TestBed::of).orElseGet(() -> Objects.requireNonNull(beds.get(result.id()))),
+          result,
+          pair);
+    }
     return builder.series();
   }
 
-  private void add(ResultSummary result, Optional<Pairs.Pair> pair) {
-    TestBed bed = pair.map(TestBed::of).orElseGet(() -> TestBed.of(result));
-    newest.put(bed, result);
+  private void add(TestBed bed, ResultSummary result, Optional<Pairs.Pair> pair) {
+    Set<String> newestIds = newest.computeIfAbsent(bed, first -> new HashSet<>());
+    if (result.scenarios().stream().anyMatch(row -> row.verdict().valid())) {
+      newestIds.clear();
+    }
+    newestIds.add(result.id());
     if (result.kind() == ResultKind.CAPACITY) {
       // the rows of a capacity search are trial rates, which differ between searches
       SearchedCapacity.of(result).forEach(test -> add(bed, result, test));
@@ -165,13 +205,7 @@ final class SeriesBuilder {
     TestBed bed = labelled.bed();
     MeasuredRow last = row.get(row.size() - 1);
     boolean paired = bed.side().isPresent();
-    TrendMetric scored =
-        paired
-            ? metric
-            : metric.atEqualWork(
-                row.stream()
-                    .filter(MeasuredRow::valid)
-                    .flatMap(measured -> measured.summary().stream()));
+    TrendMetric scored = paired ? metric : atEqualWork(metric, row);
     List<MeasuredRow> kept = new ArrayList<>();
     double[] values = new double[row.size()];
     List<PairRatio> ratios = new ArrayList<>();
@@ -202,8 +236,8 @@ final class SeriesBuilder {
         new SeriesPoints(kept.stream().map(MeasuredRow::result).toList(), values, ratios);
     Stretches stretches = paired ? byReference(ratios) : byMethod(kept);
     SeriesAnalysis analysis =
-        SeriesAnalysis.of(points, stretches, metric.metric(), settings.limits());
-    boolean current = last.result().id().equals(newest.getOrDefault(bed, last.result()).id());
+        SeriesAnalysis.of(points, stretches, metric.metric(), settings.limits(), acceptedIds);
+    boolean current = newest.getOrDefault(bed, Set.of()).contains(last.result().id());
     return new TrendSeries(
         labelled.label(),
         last.scenario(),
@@ -216,7 +250,14 @@ final class SeriesBuilder {
         unsupported,
         analysis.changes(),
         analysis.spikes(),
-        events);
+        events,
+        analysis.counted(),
+        analysis.standing());
+  }
+
+  private static TrendMetric atEqualWork(TrendMetric metric, List<MeasuredRow> row) {
+    return metric.atEqualWork(
+        row.stream().filter(MeasuredRow::valid).flatMap(measured -> measured.summary().stream()));
   }
 
   /** Both sides of a pair have the same method, so their ratio outlasts an upgrade. */

@@ -20,8 +20,9 @@ import org.etcdbench.core.result.ResultSummary;
  * @param profile the profile name
  * @param where the environment values that must match
  * @param side the index of the build in each comparison, from 1; empty for results measured alone
+ * @param setup names the cluster, settings or build; empty unless results differ only in these
  */
-public record TestBed(String profile, Map<EnvironmentKey, String> where, OptionalInt side) {
+public record TestBed(String profile, Map<EnvironmentKey, String> where, OptionalInt side, String setup) {
   public TestBed {
     Objects.requireNonNull(profile, "profile is null");
     where = Map.copyOf(where);
@@ -30,7 +31,16 @@ public record TestBed(String profile, Map<EnvironmentKey, String> where, Optiona
   /** The test bed of a build that was measured together with a reference. */
   static TestBed of(Pairs.Pair pair) {
     TestBed alone = of(pair.build());
-    return new TestBed(alone.profile, alone.where, OptionalInt.of(pair.side()));
+    return new TestBed(alone.profile, alone.where, OptionalInt.of(pair.side()), "");
+  }
+
+  TestBed withSetup(String name) {
+    return new TestBed(profile, where, side, name);
+  }
+
+  /** Adds the setup, if there is one, to the name of tests. */
+  String qualified(String tests) {
+    return setup.isEmpty() ? tests : tests + " (" + setup + ")";
   }
 
   public static TestBed of(ResultSummary result) {
@@ -43,7 +53,8 @@ public record TestBed(String profile, Map<EnvironmentKey, String> where, Optiona
     return new TestBed(
         result.kind() == ResultKind.RUN ? profile : kind + " of " + profile,
         where,
-        OptionalInt.empty());
+        OptionalInt.empty(),
+"");
   }
 
   /** Whether a key is part of the test bed. Changes to other keys are reported as events. */
@@ -106,14 +117,14 @@ public record TestBed(String profile, Map<EnvironmentKey, String> where, Optiona
     return where.getOrDefault(key, EnvironmentKey.UNKNOWN);
   }
 
-  /** Describes the profile, machine and cluster. */
+  /** Describes the profile, machine, cluster and setup. */
   public String label() {
     String number = side.orElse(1) == 1 ? "" : " (side " + (side.getAsInt() + 1) + ")";
-    return profile
+    return qualified(profile
         + (side.isPresent() ? " in pairs" + number : "")
         + " on "
         + machine()
         + ", "
-        + cluster();
+        + cluster());
   }
 }

@@ -46,6 +46,10 @@ record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
     WAIT,
     /** A metric improved, but is still worse than its earlier best. */
     NOT_RECOVERED,
+    /** A metric has a lasting regression that a user accepted. */
+    ACCEPTED,
+    /** The newest result cannot be used, so the trend says nothing about it. */
+    INVALID,
     /** A metric has a lasting improvement. */
     BETTER,
     /** No metric has a lasting change. */
@@ -88,6 +92,22 @@ record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
     return new TrendAnswer(remarks, rows);
   }
 
+  /** Adds that the newest result is unusable, after only the losses that fail without it. */
+  TrendAnswer withoutNewest(String name) {
+    List<Remark> all = new ArrayList<>(remarks);
+    all.removeIf(remark -> remark.badge() == Badge.NOT_WORSE);
+    long failing =
+        all.stream()
+            .filter(remark -> remark.badge() == Badge.WORSE || remark.badge() == Badge.NOT_RECOVERED)
+            .count();
+    all.add(
+        (int) failing,
+        new Remark(
+            Badge.INVALID,
+            "The newest result, " + name + ", cannot be used. Repeat its run, or delete it."));
+    return new TrendAnswer(all, rows);
+  }
+
   /** The display name of a test, or its machine-readable name if it is no longer measured. */
   String nameOf(TrendSeries series) {
     return rows.stream()
@@ -95,7 +115,7 @@ record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
         .filter(row -> row.series().get(0).row().equals(series.row()))
         .findFirst()
         .map(TrendRow::fullName)
-        .orElse(series.row());
+        .orElse(series.bed().qualified(series.row()));
   }
 
   /** Metrics whose loss an earlier remark dates are not among the parts. */
@@ -122,7 +142,11 @@ record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
       return what + " may be " + how + by + " " + more + " needed to confirm. " + began(parts);
     }
     String still =
-        first.badge() == Badge.NOT_RECOVERED ? ", but not back to their earlier best" : "";
+        switch (first.badge()) {
+          case NOT_RECOVERED -> ", but not back to their earlier best";
+          case ACCEPTED -> ", which was accepted";
+          default -> "";
+        };
     return what + " are " + how + still + by + " " + began(parts) + events(parts);
   }
 
@@ -136,7 +160,9 @@ record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
   }
 
   /** Names the changed tests, such as {@code all writes} or {@code 2 of 7 tests}. */
-  private static String subject(List<TrendFinding> parts, List<TrendRow> all) {
+  private static String subject(List<TrendFinding> parts, List<TrendRow> rows) {
+    TestBed bed = parts.get(0).row().bed();
+    List<TrendRow> all = rows.stream().filter(row -> row.bed().setup().equals(bed.setup())).toList();
     Set<TrendRow> changed =
         parts.stream().map(TrendFinding::row).collect(Collectors.toCollection(LinkedHashSet::new));
     if (changed.size() == 1) {
@@ -147,11 +173,11 @@ record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
     boolean whole =
         all.stream().filter(row -> operations.contains(operation(row))).allMatch(changed::contains);
     if (whole && operations.size() == 1) {
-      return "all " + operations.iterator().next();
+      return bed.qualified("all " + operations.iterator().next());
     }
-    return changed.size() == all.size()
+    return bed.qualified(changed.size() == all.size()
         ? "all " + all.size() + " tests"
-        : changed.size() + " of " + all.size() + " tests";
+        : changed.size() + " of " + all.size() + " tests");
   }
 
   private static String operation(TrendRow row) {
@@ -196,7 +222,7 @@ record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
   }
 
   private static Optional<MemberCpus> quota(Trend trend, TestBed bed) {
-    TestBed alone = new TestBed(bed.profile(), bed.where(), OptionalInt.empty());
+    TestBed alone = new TestBed(bed.profile(), bed.where(), OptionalInt.empty(), "");
     return trend.results().stream()
         .filter(result -> TestBed.of(result).equals(alone))
         .findFirst()

@@ -97,8 +97,11 @@ final class TrendChanges {
         change.pValue() < MIN_P_VALUE
             ? "p < 1e-15"
             : String.format(Locale.ROOT, "p = %.0e", change.pValue()).replace("e-0", "e-");
-    String status = (worse ? "WORSE" : "better") + " (" + p + "), " + confirmation(change);
-    return row(line, worse ? Tone.BAD : Tone.GOOD, status);
+    String evidence = " (" + p + "), " + confirmation(change);
+    if (line.series().accepted(change)) {
+      return row(line, Tone.NEUTRAL, "accepted" + evidence);
+    }
+    return row(line, worse ? Tone.BAD : Tone.GOOD, (worse ? "WORSE" : "better") + evidence);
   }
 
   private static String confirmation(TrendChange change) {

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.etcdbench.core.util.Units;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.trend.TrendAnswer.Badge;
@@ -26,18 +27,17 @@ record TrendFinding(
     int pointsAfter) {
 
   /**
-   * Groups the findings that began with the same result and have the same status and direction. The
+   * Groups the findings that began with the same result and have the same status, direction and setup. The
    * most urgent group comes first, and then the latest.
    */
   static List<List<TrendFinding>> grouped(Trend trend, List<TrendRow> rows) {
-    record Group(Badge badge, Instant startedAt, boolean worse) {}
-    List<TrendSeries> notRecovered = trend.notRecovered();
+    record Group(Badge badge, Instant startedAt, boolean worse, String setup) {}
     List<TrendFinding> all = new ArrayList<>();
     for (TrendRow row : rows) {
       for (TrendSeries series : row.series()) {
         series
             .latestConfirmed()
-            .map(change -> of(confirmed(notRecovered, series, change), row, series, change))
+            .flatMap(change -> confirmed(series).map(badge -> of(badge, row, series, change)))
             .ifPresent(all::add);
         series
             .latestChange()
@@ -55,7 +55,7 @@ record TrendFinding(
         Comparator.comparingInt(TrendFinding::rank)
             .thenComparing(TrendFinding::startedAt, Comparator.reverseOrder()));
     return List.copyOf(
-        Groups.by(all, one -> new Group(one.badge(), one.startedAt(), one.worse())).values());
+        Groups.by(all, one -> new Group(one.badge(), one.startedAt(), one.worse(), one.row().bed().setup())).values());
   }
 
   /** The metrics that are behind their reference, unless a change for the worse explains it. */
@@ -79,12 +79,14 @@ record TrendFinding(
     return behind;
   }
 
-  private static Badge confirmed(
-      List<TrendSeries> notRecovered, TrendSeries series, TrendChange change) {
-    if (change.meaning() == TrendChange.Meaning.WORSE) {
-      return Badge.WORSE;
-    }
-    return notRecovered.contains(series) ? Badge.NOT_RECOVERED : Badge.BETTER;
+  private static Optional<Badge> confirmed(TrendSeries series) {
+    return switch (series.standing().kind()) {
+      case WORSE -> Optional.of(Badge.WORSE);
+      case NOT_RECOVERED -> Optional.of(Badge.NOT_RECOVERED);
+      case ACCEPTED -> Optional.of(Badge.ACCEPTED);
+      case BETTER -> Optional.of(Badge.BETTER);
+      case UNCHANGED -> Optional.empty();
+    };
   }
 
   private static TrendFinding of(
@@ -108,10 +110,11 @@ record TrendFinding(
   private int rank() {
     return switch (badge) {
       case WORSE -> 0;
-      case WAIT -> worse() ? 1 : 3;
-      case BEHIND -> 2;
-      case NOT_RECOVERED -> 4;
-      case BETTER, NOT_WORSE -> 5;
+      case NOT_RECOVERED -> 1;
+      case WAIT -> worse() ? 2 : 4;
+      case BEHIND -> 3;
+      case ACCEPTED -> 5;
+      case BETTER, NOT_WORSE, INVALID -> 6;
     };
   }
 

@@ -21,7 +21,7 @@ public final class TrendJson {
   private TrendJson() {}
 
   /** Writes a trend, with the names of the results that could not be used. */
-  public static void write(Trend trend, List<String> skipped, Appendable out) throws IOException {
+  public static void write(Trend trend, Skipped skipped, Appendable out) throws IOException {
     out.append(JSON.writeValueAsString(document(trend, skipped))).append('\n');
   }
 
@@ -36,7 +36,7 @@ public final class TrendJson {
     return printer;
   }
 
-  private static Map<String, Object> document(Trend trend, List<String> skipped) {
+  private static Map<String, Object> document(Trend trend, Skipped skipped) {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("results", trend.results().size());
     document.put("pValue", trend.settings().pValue());
@@ -44,10 +44,12 @@ public final class TrendJson {
     document.put("worse", trend.regressions().size());
     document.put("better", trend.improvements().size());
     document.put("notRecovered", trend.notRecovered().size());
+    document.put("accepted", trend.accepted().size());
     document.put("waiting", trend.waiting().size());
     document.put("pairs", new Pairs(trend.results()).count());
     document.put("behind", BehindReference.of(trend).size());
-    document.put("skipped", skipped);
+    document.put("skipped", skipped.names());
+    skipped.newest().ifPresent(name -> document.put("newestSkipped", name));
     document.put("series", trend.series().stream().map(TrendJson::series).toList());
     return document;
   }
@@ -63,6 +65,10 @@ public final class TrendJson {
     fields.put("profile", series.bed().profile());
     fields.put("cluster", series.bed().cluster());
     fields.put("machine", series.bed().machine());
+    if (!series.bed().setup().isEmpty()) {
+      fields.put("setup", series.bed().setup());
+    }
+    fields.put("status", series.standing().kind().label());
     fields.put("current", series.current());
     fields.put("paired", series.paired());
     fields.put("invalid", series.invalid());
@@ -144,6 +150,7 @@ public final class TrendJson {
     Map<String, Object> fields = at(series, change.index());
     fields.put("meaning", change.meaning().name().toLowerCase(Locale.ROOT));
     fields.put("confirmed", change.confirmed());
+    fields.put("accepted", series.accepted(change));
     fields.put("before", change.before() * scale(series, change.index()));
     fields.put("after", change.after() * scale(series, change.index()));
     fields.put("changePct", change.changePct());

@@ -26,10 +26,10 @@ record TrendRow(TestBed bed, String name, String members, List<TrendSeries> seri
     return series.stream().filter(one -> one.metric().unit() == unit).reduce((a, b) -> b);
   }
 
-  /** The name, with the cluster size if sizes differ. */
+  /** The name, with the cluster size and the setup if these differ. */
   String fullName() {
-    return members.isEmpty()
+    return bed.qualified(members.isEmpty()
         ? name
-        : name + ", " + members + (members.equals("1") ? " member" : " members");
+        : name + ", " + members + (members.equals("1") ? " member" : " members"));
   }
 }

@@ -24,6 +24,8 @@ import org.etcdbench.report.stats.Sample;
  * @param invalid the number of results omitted because the row was invalid
  * @param unsupported the number of results omitted because the value was missing, based on too few
  *     requests, or counted differently by an etcd version other than the latest
+ * @param countedPoints the indices of the points that decide the standing, in ascending order; the
+ *     others have another reference or method
  */
 public record TrendSeries(
     String row,
@@ -37,7 +39,9 @@ public record TrendSeries(
     int unsupported,
     List<TrendChange> changes,
     List<TrendSpike> spikes,
-    List<TrendEvent> events) {
+    List<TrendEvent> events,
+    List<Integer> countedPoints,
+    Standing standing) {
 
   /** The precision of a change's position, in points. Events this close may be its cause. */
   private static final int NEAR = 2;
@@ -63,34 +67,14 @@ public record TrendSeries(
     return paired() ? stretches.restarts() : List.of();
   }
 
-  /**
-   * The indices of the points that decide the answer, in ascending order: those with the latest
-   * reference or method. Moving the reference accepts a regression only from the second result on,
-   * because a single one can be a mistake or an experiment.
-   */
   private int[] counted() {
-    int last = points.size() - 1;
-    int[] latest = stretches.comparableWith(last);
-    if (!referenceChanges().contains(last) || regressed(latest)) {
-      return latest;
-    }
-    int[] before = stretches.comparableWith(last - 1);
-    return regressed(before) ? before : latest;
+    return Ints.toArray(countedPoints);
   }
 
-  /**
-   * The indices of the points that decide the answer; the others have another reference or method.
-   */
-  public List<Integer> countedPoints() {
-    return Ints.asList(counted());
-  }
-
-  private boolean regressed(int[] indices) {
-    return changesAmong(indices).stream()
-        .filter(TrendChange::confirmed)
-        .reduce((a, b) -> b)
-        .filter(change -> change.meaning() == TrendChange.Meaning.WORSE)
-        .isPresent();
+  /** Whether a change is a loss that a user accepted. */
+  boolean accepted(TrendChange change) {
+    return change.meaning() == TrendChange.Meaning.WORSE
+        && change.index() < standing.acceptedUpTo();
   }
 
   private List<TrendChange> changesAmong(int[] indices) {
@@ -142,38 +126,6 @@ public record TrendSeries(
   private ChangeWindow.End end(int index) {
     TrendPoint point = points.get(index);
     return new ChangeWindow.End(point.resultId(), point.startedAt(), point.gitSha());
-  }
-
-  /**
-   * Whether the latest level is significantly worse than any earlier one. Segments too short to
-   * confirm a change are ignored.
-   */
-  boolean worseThanItsBest(Limits limits) {
-    List<double[]> levels = levels();
-    if (levels.isEmpty()) {
-      return false;
-    }
-    double[] now = levels.remove(levels.size() - 1);
-    return levels.stream().anyMatch(earlier -> worse(earlier, now, limits));
-  }
-
-  private List<double[]> levels() {
-    List<double[]> levels = new ArrayList<>();
-    int from = 0;
-    for (TrendChange change : openChanges()) {
-      levels.add(logs(from, change.index()));
-      from = change.index();
-    }
-    levels.add(logs(from, points.size()));
-    levels.removeIf(level -> level.length < TrendChange.POINTS_TO_CONFIRM);
-    return levels;
-  }
-
-  private boolean worse(double[] earlier, double[] now, Limits limits) {
-    double[] both = DoubleStream.concat(Arrays.stream(earlier), Arrays.stream(now)).toArray();
-    Shift shift = new StudentT().compare(both, 0, earlier.length, both.length);
-    boolean better = (metric.better() == Metric.Better.HIGHER) == (shift.ratio() > 1);
-    return !better && limits.accept(shift);
   }
 
   private double[] logs(int from, int to) {

@@ -41,27 +41,31 @@ public final class TrendView {
   /** In the order of the remarks. */
   private final List<TrendFinding> findings;
 
-  private TrendView(Trend trend) {
-    this.answer = TrendAnswer.of(trend);
+  private TrendView(Trend trend, Skipped skipped) {
+    TrendAnswer ofUsable = TrendAnswer.of(trend);
+    this.answer = skipped.newest().map(ofUsable::withoutNewest).orElse(ofUsable);
     this.trend = trend;
     this.groups = TrendFinding.grouped(trend, answer.rows());
     this.findings = groups.stream().flatMap(List::stream).toList();
   }
 
   /** Builds the document, and names the results that could not be used, oldest first. */
-  public static Document of(Trend trend, List<String> skipped) {
+  public static Document of(Trend trend, Skipped skipped) {
     return of(trend, skipped, Optional.empty());
   }
 
-  /** Like {@link #of(Trend, List)}, with a page that begins with the decision, if there is one. */
-  public static Document of(Trend trend, List<String> skipped, Optional<LatestDecision> latest) {
-    TrendView view = new TrendView(trend);
+  /**
+   * Like {@link #of(Trend, Skipped)}, with a page that begins with the decision, if there is one.
+   * There is none if the newest result was skipped.
+   */
+  public static Document of(Trend trend, Skipped skipped, Optional<LatestDecision> latest) {
+    TrendView view = new TrendView(trend, skipped);
     Block full =
         new Block.Graphic(
-            () -> latest.map(view::firstScreen).orElseGet(view::firstScreen),
+            () -> latest.filter(any -> skipped.newest().isEmpty()).map(view::firstScreen).orElseGet(view::firstScreen),
             view.remarks(view.answer.remarks().size()));
     List<Block.Fact> facts = new ArrayList<>(TrendReferences.current(trend));
-    facts.add(new Block.Fact("Based on", Texts.join(" ", basis(trend), skipped(skipped))));
+    facts.add(new Block.Fact("Based on", Texts.join(" ", basis(trend), skipped(skipped.names()))));
     List<Block> summary =
         List.of(
             new Block.Fitted(List.of(full), SUMMARY_ROWS + 1, view::brief), new Block.Facts(facts));
@@ -111,8 +115,9 @@ public final class TrendView {
 
   private static Tone tone(TrendAnswer.Badge badge) {
     return switch (badge) {
-      case WORSE -> Tone.BAD;
-      case WAIT, NOT_RECOVERED, BEHIND -> Tone.WARN;
+      case WORSE, NOT_RECOVERED, INVALID -> Tone.BAD;
+      case ACCEPTED -> Tone.NEUTRAL;
+      case WAIT, BEHIND -> Tone.WARN;
       case BETTER, NOT_WORSE -> Tone.GOOD;
     };
   }

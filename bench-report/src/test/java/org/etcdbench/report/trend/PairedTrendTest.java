@@ -279,9 +279,9 @@ class PairedTrendTest {
     Trend trend =
         trend(new PairSamples().add(4, 1.1).reference("abcdef1", 1.1).add(8, 1.1).add(6, 1.155));
     StringBuilder full = new StringBuilder();
-    TerminalWriter.USUAL.writeFull(TrendView.of(trend, List.of()), full);
+    TerminalWriter.USUAL.writeFull(TrendView.of(trend, Skipped.NONE), full);
     StringBuilder page = new StringBuilder();
-    HtmlWriter.write(TrendView.of(trend, List.of()), "{}", "etcd-bench", page);
+    HtmlWriter.write(TrendView.of(trend, Skipped.NONE), "{}", "etcd-bench", page);
 
     Resources.assertIsGolden(summary(trend), "trend-pairs-summary.txt");
     Resources.assertIsGolden(full.toString(), "trend-pairs.txt");
@@ -298,7 +298,7 @@ class PairedTrendTest {
 
   private static String summary(Trend trend) throws IOException {
     StringBuilder text = new StringBuilder();
-    TerminalWriter.USUAL.writeSummary(TrendView.of(trend, List.of()), text);
+    TerminalWriter.USUAL.writeSummary(TrendView.of(trend, Skipped.NONE), text);
     return text.toString();
   }
 
@@ -308,7 +308,7 @@ class PairedTrendTest {
 
   private static JsonNode json(Trend trend) throws IOException {
     StringBuilder text = new StringBuilder();
-    TrendJson.write(trend, List.of(), text);
+    TrendJson.write(trend, Skipped.NONE, text);
     return new ObjectMapper().readTree(text.toString());
   }
 }

@@ -101,7 +101,7 @@ class TrendCostsTest {
 
   private static String summary(Trend trend) throws IOException {
     StringBuilder out = new StringBuilder();
-    TerminalWriter.USUAL.writeSummary(TrendView.of(trend, List.of()), out);
+    TerminalWriter.USUAL.writeSummary(TrendView.of(trend, Skipped.NONE), out);
     return out.toString().replaceAll("\\s+", " ");
   }
 }

@@ -155,22 +155,22 @@ class TrendFormatsTest {
 
   private static String text(Trend trend) throws IOException {
     StringBuilder out = new StringBuilder();
-    TerminalWriter.PLAIN.writeFull(TrendView.of(trend, List.of()), out);
+    TerminalWriter.PLAIN.writeFull(TrendView.of(trend, Skipped.NONE), out);
     return out.toString();
   }
 
   private static String summary(Trend trend) throws IOException {
     StringBuilder out = new StringBuilder();
-    TerminalWriter.USUAL.writeSummary(TrendView.of(trend, List.of()), out);
+    TerminalWriter.USUAL.writeSummary(TrendView.of(trend, Skipped.NONE), out);
     return out.toString();
   }
 
   static String page(Trend trend) throws IOException {
     StringBuilder out = new StringBuilder();
     StringBuilder json = new StringBuilder();
-    TrendJson.write(trend, List.of(), json);
+    TrendJson.write(trend, Skipped.NONE, json);
     HtmlWriter.write(
-        TrendView.of(trend, List.of()).titled(TrendView.pageTitle(trend)),
+        TrendView.of(trend, Skipped.NONE).titled(TrendView.pageTitle(trend)),
         json.toString(),
         "etcd-bench",
         out);
@@ -179,7 +179,7 @@ class TrendFormatsTest {
 
   private static String json(Trend trend) throws IOException {
     StringBuilder out = new StringBuilder();
-    TrendJson.write(trend, List.of(), out);
+    TrendJson.write(trend, Skipped.NONE, out);
     return out.toString();
   }
 

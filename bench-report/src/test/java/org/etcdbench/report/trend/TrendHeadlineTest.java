@@ -87,19 +87,19 @@ class TrendHeadlineTest {
 
   private static JsonNode json(Trend trend) throws IOException {
     StringBuilder out = new StringBuilder();
-    TrendJson.write(trend, List.of(), out);
+    TrendJson.write(trend, Skipped.NONE, out);
     return new ObjectMapper().readTree(out.toString());
   }
 
   private static String summary(Trend trend) throws IOException {
     StringBuilder out = new StringBuilder();
-    TerminalWriter.USUAL.writeSummary(TrendView.of(trend, List.of()), out);
+    TerminalWriter.USUAL.writeSummary(TrendView.of(trend, Skipped.NONE), out);
     return out.toString();
   }
 
   private static String firstChart(Trend trend) throws IOException {
     StringBuilder out = new StringBuilder();
-    HtmlWriter.write(TrendView.of(trend, List.of()), "{}", "etcd-bench", out);
+    HtmlWriter.write(TrendView.of(trend, Skipped.NONE), "{}", "etcd-bench", out);
     int start = out.indexOf("<svg", out.indexOf("<main"));
     return out.substring(start, out.indexOf("</svg>", start));
   }
