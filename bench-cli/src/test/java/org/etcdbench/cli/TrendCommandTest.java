@@ -24,6 +24,8 @@ import org.etcdbench.report.trend.TrendSettings;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TrendCommandTest {
   private static final Instant FIRST = Instant.parse("2026-01-01T02:00:00Z");
@@ -98,6 +100,46 @@ class TrendCommandTest {
     trend("--fail-on-regression", "--metrics", "latency.p50").endsWith(ExitCode.OK);
     trend("--fail-on-regression", "--last", "3").endsWith(ExitCode.OK);
     trend("--fail-on-regression", "--min-change", "30").endsWith(ExitCode.OK);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void doesNotPassWithoutTheNewestResult(boolean truncated) throws IOException {
+    nights(10, 1000);
+    String unusable =
+        truncated
+            ? template.substring(0, 5000)
+            : template.replaceFirst("\"status\": \"complete\"", "\"status\": \"partial\"");
+    List<Path> all = Repo.list(directory);
+    Files.writeString(all.get(8).resolve("run.json"), unusable);
+    trend("--fail-on-regression").endsWith(ExitCode.OK);
+
+    Files.writeString(all.get(9).resolve("run.json"), unusable);
+
+    assertThat(trend("--fail-on-regression").endsWith(ExitCode.INVALID).out())
+        .startsWith("INVALID")
+        .doesNotContain("NOT WORSE");
+    assertThat(json(trend("--json").endsWith(ExitCode.OK)).get("newestSkipped").asText())
+        .isEqualTo(String.valueOf(all.get(9).getFileName()));
+  }
+
+  @Test
+  void aLossOutranksAnUnreadableNewestResult() throws IOException {
+    nights(20, 800);
+    Path newest = Files.createDirectory(directory.resolve("20260301T020000Z-quick"));
+    Files.writeString(newest.resolve("run.json"), "{");
+
+    assertThat(trend("--fail-on-regression").endsWith(ExitCode.REGRESSION).out())
+        .startsWith("WORSE")
+        .contains("gate --accept " + directory.resolve("20260120T020000Z-quick"));
+  }
+
+  @Test
+  void refusesDamagedBaselines() throws IOException {
+    nights(3, 1000);
+    Files.writeString(directory.resolve("baselines.json"), "[");
+
+    assertThat(trend().endsWith(ExitCode.USAGE).err()).contains("baselines.json");
   }
 
   @Test

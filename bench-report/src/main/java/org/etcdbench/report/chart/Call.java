@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 public enum Call {
   BETTER("better", Ink.BETTER, Marker.TRIANGLE),
   WORSE("worse", Ink.WORSE, Marker.DOWN),
+  /** Worse, but a user accepted it. */
+  ACCEPTED("accepted", Ink.UNSURE, Marker.DOWN),
   /** Any difference was shown to be negligible. */
   SAME("same", Ink.UNSURE, Marker.SQUARE),
   /** The interval is too wide for a verdict. */

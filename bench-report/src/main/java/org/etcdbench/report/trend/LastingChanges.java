@@ -41,7 +41,40 @@ final class LastingChanges {
       points = lasting.without(points, tooShort.get());
       tooShort = tooShort(points);
     }
-    return lasting.strong(points);
+    return lasting.withCreeps(lasting.strong(points));
+  }
+
+  /**
+   * Divides each segment that creeps. Its steps can all miss the limits, or be too close together,
+   * although their sum is a clear change.
+   */
+  private List<ChangePoint> withCreeps(List<ChangePoint> points) {
+    List<ChangePoint> all = points;
+    for (int i = points.size(); i >= 0; i--) {
+      int from = i == 0 ? 0 : points.get(i - 1).index();
+      int to = i == points.size() ? series.length : points.get(i).index();
+      Optional<ChangePoint> creep = Creep.in(series, from, to, limits);
+      if (creep.isPresent()) {
+        List<ChangePoint> more = new ArrayList<>(all);
+        more.add(i, creep.get());
+        all = neighboursRetested(more, i).orElse(all);
+      }
+    }
+    return all;
+  }
+
+  /** Empty if the new change point at this list index would make a neighbour miss the limits. */
+  private Optional<List<ChangePoint>> neighboursRetested(List<ChangePoint> points, int added) {
+    List<ChangePoint> tested = new ArrayList<>(points);
+    for (int i : new int[] {added - 1, added + 1}) {
+      if (i >= 0 && i < points.size()) {
+        int from = i == 0 ? 0 : points.get(i - 1).index();
+        int to = i + 1 == points.size() ? series.length : points.get(i + 1).index();
+        tested.set(i, retested(points.get(i), from, to));
+      }
+    }
+    return Optional.of(tested)
+        .filter(all -> all.stream().allMatch(point -> limits.accept(point.shift())));
   }
 
   /** The list index of the first change point that starts a too-short inner segment. */

@@ -8,7 +8,7 @@ import java.util.Objects;
  * @param index the index of the first point after the change
  * @param before the geometric mean of the preceding segment, excluding outliers
  * @param after the geometric mean of the following segment, excluding outliers
- * @param pValue from Student's t-test on the logarithms of both segments
+ * @param pValue from Student's t-test on the logarithms of both segments, or on their slope
  * @param pointsBefore the number of points in {@code before}
  * @param pointsAfter the number of points in {@code after}
  */

@@ -38,7 +38,7 @@ final class TrendCharts {
               confirmed
                   ? Units.signedPercent(finding.changePct(), finding.decimals())
                   : FindingTable.change(finding).text(),
-              finding.worse() ? Call.WORSE : Call.BETTER));
+              call(finding.worse(), finding.badge() == TrendAnswer.Badge.ACCEPTED)));
     }
     return new Figure(
         chart(trend, MetricNames.of(series.metric()), series, changes),
@@ -102,8 +102,15 @@ final class TrendCharts {
                 new TrendChart.Change(
                     change.index(),
                     Units.signedPercent(change.changePct(), 1),
-                    change.meaning() == Meaning.WORSE ? Call.WORSE : Call.BETTER))
+                    call(change.meaning() == Meaning.WORSE, series.accepted(change))))
         .toList();
+  }
+
+  private static Call call(boolean worse, boolean accepted) {
+    if (accepted) {
+      return Call.ACCEPTED;
+    }
+    return worse ? Call.WORSE : Call.BETTER;
   }
 
   private static Unit unit(TrendSeries series) {
