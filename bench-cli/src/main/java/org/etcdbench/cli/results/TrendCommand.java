@@ -7,31 +7,31 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.etcdbench.cli.console.Surroundings;
-import org.etcdbench.cli.help.Usage.Exit;
-import org.etcdbench.core.result.SetupDifferences;
-import org.etcdbench.core.result.store.Baselines;
-import org.etcdbench.core.util.ShellWords;
-import org.etcdbench.report.trend.Skipped;
 import java.util.concurrent.Callable;
 import org.etcdbench.cli.console.CommandOutput;
 import org.etcdbench.cli.console.DocumentPrinter;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.InputFiles;
 import org.etcdbench.cli.console.SideFiles;
+import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.help.Usage;
+import org.etcdbench.cli.help.Usage.Exit;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.core.result.ResultSummary;
+import org.etcdbench.core.result.SetupDifferences;
+import org.etcdbench.core.result.store.Baselines;
 import org.etcdbench.core.result.store.Summaries;
+import org.etcdbench.core.util.ShellWords;
 import org.etcdbench.report.compare.RowPattern;
 import org.etcdbench.report.doc.Document;
 import org.etcdbench.report.export.OutputKind;
 import org.etcdbench.report.trend.LatestDecision;
 import org.etcdbench.report.trend.OtavaFiles;
 import org.etcdbench.report.trend.Pairs;
+import org.etcdbench.report.trend.Skipped;
 import org.etcdbench.report.trend.Trend;
 import org.etcdbench.report.trend.TrendJson;
 import org.etcdbench.report.trend.TrendMetric;
@@ -153,7 +153,9 @@ public final class TrendCommand implements Callable<Integer> {
     }
     Set<String> accepted = accepted();
     SetupDifferences differences = SetupDifferences.among(read.results());
-    Trend trend = Options.read(RowFilterOption.ROWS, () -> Trend.of(results, settings, differences, accepted));
+    Trend trend =
+        Options.read(
+            RowFilterOption.ROWS, () -> Trend.of(results, settings, differences, accepted));
     print(trend, skipped);
     if (failOnRegression && !json.asked()) {
       printHowToAccept(trend, read);
@@ -203,7 +205,8 @@ public final class TrendCommand implements Callable<Integer> {
           "  "
               + ShellWords.quoted(surroundings.screen().program())
               + " gate --accept "
-              + ShellWords.quoted(read.directoryOf(result).toAbsolutePath().normalize().toString()));
+              + ShellWords.quoted(
+                  read.directoryOf(result).toAbsolutePath().normalize().toString()));
     }
   }
 

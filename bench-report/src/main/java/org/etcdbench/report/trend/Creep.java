@@ -12,8 +12,8 @@ final class Creep {
   private Creep() {}
 
   /**
-   * The best split of {@code series[from, to)}, with the p-value of the slope. Empty unless the slope
-   * is significant and the two parts differ by enough.
+   * The best split of {@code series[from, to)}, with the p-value of the slope. Empty unless the
+   * slope is significant and the two parts differ by enough.
    */
   static Optional<ChangePoint> in(double[] series, int from, int to, Limits limits) {
     if (to - from < 2 * LastingChanges.MIN_POINTS) {

@@ -1,6 +1,7 @@
 package org.etcdbench.report.trend;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -37,9 +38,15 @@ final class EDivisive {
     this.retest = retest;
   }
 
-  /** Returns the change points of a series, in order. */
-  static List<ChangePoint> find(double[] series, Limits limits, Significance test) {
-    return find(series, limits, test, Retest.BOTH_NEIGHBOURS);
+  /**
+   * Returns the change points of a series, in order.
+   *
+   * @param candidates positions to test in addition to the splits
+   */
+  static List<ChangePoint> find(
+      double[] series, Limits limits, Significance test, int... candidates) {
+    EDivisive algorithm = new EDivisive(series, limits, test, Retest.BOTH_NEIGHBOURS);
+    return algorithm.merge(algorithm.split(candidates));
   }
 
   static List<ChangePoint> find(double[] series, Limits limits, Significance test, Retest retest) {
@@ -47,7 +54,7 @@ final class EDivisive {
     return algorithm.merge(algorithm.split());
   }
 
-  private List<ChangePoint> split() {
+  private List<ChangePoint> split(int... candidates) {
     Map<Integer, Double> all = new TreeMap<>();
     int start = 0;
     while (start < series.length) {
@@ -57,6 +64,7 @@ final class EDivisive {
       int last = found.isEmpty() ? 0 : found.lastKey();
       start = Math.max(last, start + limits.windowLength() / 2);
     }
+    Arrays.stream(candidates).forEach(index -> all.putIfAbsent(index, 0.0));
     List<ChangePoint> points = new ArrayList<>();
     all.forEach((index, qHat) -> points.add(new ChangePoint(index, qHat, new Shift(1, 1))));
     for (int i = 0; i < points.size(); i++) {

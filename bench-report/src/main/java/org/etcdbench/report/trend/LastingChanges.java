@@ -35,7 +35,8 @@ final class LastingChanges {
 
   private static List<ChangePoint> findInAll(double[] series, Limits limits) {
     LastingChanges lasting = new LastingChanges(series, limits);
-    List<ChangePoint> points = EDivisive.find(series, limits, TEST);
+    // splitting alone misses a level that is left and reached again, as neither part is uniform
+    List<ChangePoint> points = EDivisive.find(series, limits, TEST, Outliers.jumps(series));
     Optional<Integer> tooShort = tooShort(points);
     while (tooShort.isPresent()) {
       points = lasting.without(points, tooShort.get());

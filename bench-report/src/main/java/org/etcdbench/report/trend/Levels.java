@@ -31,7 +31,7 @@ final class Levels {
     }
 
     boolean lasting() {
-      return values.length >= LASTING_POINTS;
+      return to - from >= LASTING_POINTS;
     }
   }
 

@@ -1,5 +1,6 @@
 package org.etcdbench.report.trend;
 
+import com.google.common.primitives.Ints;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
@@ -33,15 +34,22 @@ final class Outliers {
     double limit = Spikes.limit(medianDeviation(series));
     int count = 0;
     int from = 0;
-    for (int to = 1; to <= series.length; to++) {
-      if (to == series.length || separates(series, to, limit)) {
-        int[] found = inLevel(series, from, to, limit);
-        Arrays.stream(found).forEach(point -> outlier[point] = true);
-        count += found.length;
-        from = to;
-      }
+    for (int to : Ints.concat(jumps(series), new int[] {series.length})) {
+      int[] found = inLevel(series, from, to, limit);
+      Arrays.stream(found).forEach(point -> outlier[point] = true);
+      count += found.length;
+      from = to;
     }
     return count * MIN_POINTS_PER_OUTLIER > series.length ? new boolean[series.length] : outlier;
+  }
+
+  /** The indices at which the series clearly jumps to another level. */
+  static int[] jumps(double[] series) {
+    double limit = Spikes.limit(medianDeviation(series));
+    int side = LastingChanges.MIN_POINTS;
+    return IntStream.rangeClosed(side, series.length - side)
+        .filter(at -> separates(series, at, limit))
+        .toArray();
   }
 
   /** Estimates the median absolute deviation from adjacent points; 0 for a single point. */
@@ -57,9 +65,6 @@ final class Outliers {
   /** Whether the three points from this index on are all above or all below the three before. */
   private static boolean separates(double[] series, int at, double limit) {
     int side = LastingChanges.MIN_POINTS;
-    if (at < side || at + side > series.length) {
-      return false;
-    }
     boolean above = true;
     boolean below = true;
     for (int before = at - side; before < at; before++) {

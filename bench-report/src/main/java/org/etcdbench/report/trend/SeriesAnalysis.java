@@ -1,11 +1,11 @@
 package org.etcdbench.report.trend;
 
 import com.google.common.primitives.Ints;
-import java.util.Set;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metric.Better;
@@ -51,7 +51,11 @@ record SeriesAnalysis(
   }
 
   private static SeriesAnalysis ofGroup(
-      List<TrendPoint> points, int[] indices, Metric metric, Limits limits, Set<String> acceptedIds) {
+      List<TrendPoint> points,
+      int[] indices,
+      Metric metric,
+      Limits limits,
+      Set<String> acceptedIds) {
     double[] logs =
         Arrays.stream(indices).mapToDouble(i -> Math.log(points.get(i).score())).toArray();
     List<ChangePoint> found = LastingChanges.find(logs, limits);

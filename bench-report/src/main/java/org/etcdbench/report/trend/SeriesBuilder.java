@@ -3,22 +3,21 @@ package org.etcdbench.report.trend;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Objects;
-import java.util.stream.Collectors;
-import org.etcdbench.core.result.SetupDifferences;
-import org.etcdbench.report.util.Groups;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.MethodRevisions;
 import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.ScenarioSummary;
+import org.etcdbench.core.result.SetupDifferences;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.RowLabels;
@@ -26,6 +25,7 @@ import org.etcdbench.report.compare.RowPattern;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.SideBySide;
 import org.etcdbench.report.metric.WalCounter;
+import org.etcdbench.report.util.Groups;
 
 /** Groups the rows of results into series, and analyzes each series. */
 final class SeriesBuilder {

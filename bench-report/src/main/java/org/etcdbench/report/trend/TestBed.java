@@ -22,7 +22,8 @@ import org.etcdbench.core.result.ResultSummary;
  * @param side the index of the build in each comparison, from 1; empty for results measured alone
  * @param setup names the cluster, settings or build; empty unless results differ only in these
  */
-public record TestBed(String profile, Map<EnvironmentKey, String> where, OptionalInt side, String setup) {
+public record TestBed(
+    String profile, Map<EnvironmentKey, String> where, OptionalInt side, String setup) {
   public TestBed {
     Objects.requireNonNull(profile, "profile is null");
     where = Map.copyOf(where);
@@ -54,7 +55,7 @@ public record TestBed(String profile, Map<EnvironmentKey, String> where, Optiona
         result.kind() == ResultKind.RUN ? profile : kind + " of " + profile,
         where,
         OptionalInt.empty(),
-"");
+        "");
   }
 
   /** Whether a key is part of the test bed. Changes to other keys are reported as events. */
@@ -120,11 +121,12 @@ public record TestBed(String profile, Map<EnvironmentKey, String> where, Optiona
   /** Describes the profile, machine, cluster and setup. */
   public String label() {
     String number = side.orElse(1) == 1 ? "" : " (side " + (side.getAsInt() + 1) + ")";
-    return qualified(profile
-        + (side.isPresent() ? " in pairs" + number : "")
-        + " on "
-        + machine()
-        + ", "
-        + cluster());
+    return qualified(
+        profile
+            + (side.isPresent() ? " in pairs" + number : "")
+            + " on "
+            + machine()
+            + ", "
+            + cluster());
   }
 }

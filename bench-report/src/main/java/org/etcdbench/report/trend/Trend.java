@@ -3,11 +3,11 @@ package org.etcdbench.report.trend;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.ResultSummary;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.etcdbench.core.result.SetupDifferences;
 import org.etcdbench.report.trend.Standing.Kind;
 
@@ -38,7 +38,11 @@ public record Trend(List<ResultSummary> results, TrendSettings settings, List<Tr
    * @param accepted the {@linkplain ResultSummary#originId origins} of the accepted results
    * @throws IllegalArgumentException if a result is incomplete or a row pattern matches nothing
    */
-  public static Trend of(List<ResultSummary> results, TrendSettings settings, SetupDifferences differences, Set<String> accepted) {
+  public static Trend of(
+      List<ResultSummary> results,
+      TrendSettings settings,
+      SetupDifferences differences,
+      Set<String> accepted) {
     results.stream()
         .filter(result -> result.status() != Status.COMPLETE)
         .findFirst()
@@ -50,7 +54,8 @@ public record Trend(List<ResultSummary> results, TrendSettings settings, List<Tr
         results.stream()
             .sorted(Comparator.comparing(ResultSummary::startedAt).thenComparing(ResultSummary::id))
             .toList();
-    return new Trend(inOrder, settings, SeriesBuilder.build(inOrder, settings, differences, accepted));
+    return new Trend(
+        inOrder, settings, SeriesBuilder.build(inOrder, settings, differences, accepted));
   }
 
   /** The current series with a loss that has neither ended nor been accepted. */

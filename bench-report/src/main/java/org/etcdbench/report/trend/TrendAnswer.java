@@ -98,7 +98,8 @@ record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
     all.removeIf(remark -> remark.badge() == Badge.NOT_WORSE);
     long failing =
         all.stream()
-            .filter(remark -> remark.badge() == Badge.WORSE || remark.badge() == Badge.NOT_RECOVERED)
+            .filter(
+                remark -> remark.badge() == Badge.WORSE || remark.badge() == Badge.NOT_RECOVERED)
             .count();
     all.add(
         (int) failing,
@@ -162,7 +163,8 @@ record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
   /** Names the changed tests, such as {@code all writes} or {@code 2 of 7 tests}. */
   private static String subject(List<TrendFinding> parts, List<TrendRow> rows) {
     TestBed bed = parts.get(0).row().bed();
-    List<TrendRow> all = rows.stream().filter(row -> row.bed().setup().equals(bed.setup())).toList();
+    List<TrendRow> all =
+        rows.stream().filter(row -> row.bed().setup().equals(bed.setup())).toList();
     Set<TrendRow> changed =
         parts.stream().map(TrendFinding::row).collect(Collectors.toCollection(LinkedHashSet::new));
     if (changed.size() == 1) {
@@ -175,9 +177,10 @@ record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
     if (whole && operations.size() == 1) {
       return bed.qualified("all " + operations.iterator().next());
     }
-    return bed.qualified(changed.size() == all.size()
-        ? "all " + all.size() + " tests"
-        : changed.size() + " of " + all.size() + " tests");
+    return bed.qualified(
+        changed.size() == all.size()
+            ? "all " + all.size() + " tests"
+            : changed.size() + " of " + all.size() + " tests");
   }
 
   private static String operation(TrendRow row) {

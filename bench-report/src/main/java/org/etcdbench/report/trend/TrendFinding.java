@@ -27,8 +27,8 @@ record TrendFinding(
     int pointsAfter) {
 
   /**
-   * Groups the findings that began with the same result and have the same status, direction and setup. The
-   * most urgent group comes first, and then the latest.
+   * Groups the findings that began with the same result and have the same status, direction and
+   * setup. The most urgent group comes first, and then the latest.
    */
   static List<List<TrendFinding>> grouped(Trend trend, List<TrendRow> rows) {
     record Group(Badge badge, Instant startedAt, boolean worse, String setup) {}
@@ -55,7 +55,11 @@ record TrendFinding(
         Comparator.comparingInt(TrendFinding::rank)
             .thenComparing(TrendFinding::startedAt, Comparator.reverseOrder()));
     return List.copyOf(
-        Groups.by(all, one -> new Group(one.badge(), one.startedAt(), one.worse(), one.row().bed().setup())).values());
+        Groups.by(
+                all,
+                one ->
+                    new Group(one.badge(), one.startedAt(), one.worse(), one.row().bed().setup()))
+            .values());
   }
 
   /** The metrics that are behind their reference, unless a change for the worse explains it. */

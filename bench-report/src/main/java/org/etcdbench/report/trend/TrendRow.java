@@ -28,8 +28,9 @@ record TrendRow(TestBed bed, String name, String members, List<TrendSeries> seri
 
   /** The name, with the cluster size and the setup if these differ. */
   String fullName() {
-    return bed.qualified(members.isEmpty()
-        ? name
-        : name + ", " + members + (members.equals("1") ? " member" : " members"));
+    return bed.qualified(
+        members.isEmpty()
+            ? name
+            : name + ", " + members + (members.equals("1") ? " member" : " members"));
   }
 }

@@ -1,14 +1,12 @@
 package org.etcdbench.report.trend;
 
 import com.google.common.primitives.Ints;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.metric.Metric;

@@ -62,7 +62,11 @@ public final class TrendView {
     TrendView view = new TrendView(trend, skipped);
     Block full =
         new Block.Graphic(
-            () -> latest.filter(any -> skipped.newest().isEmpty()).map(view::firstScreen).orElseGet(view::firstScreen),
+            () ->
+                latest
+                    .filter(any -> skipped.newest().isEmpty())
+                    .map(view::firstScreen)
+                    .orElseGet(view::firstScreen),
             view.remarks(view.answer.remarks().size()));
     List<Block.Fact> facts = new ArrayList<>(TrendReferences.current(trend));
     facts.add(new Block.Fact("Based on", Texts.join(" ", basis(trend), skipped(skipped.names()))));

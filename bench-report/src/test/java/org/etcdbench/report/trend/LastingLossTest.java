@@ -154,6 +154,18 @@ class LastingLossTest {
     assertThat(kind(nights, 15)).isEqualTo(Kind.UNCHANGED);
   }
 
+  @Test
+  void aLossFailsHoweverOftenItComesAndGoes() {
+    for (int i = 0; i < 40; i++) {
+      Nights nights = new Nights(0.02);
+      for (int round = 0; round <= i % 4; round++) {
+        nights.add(3 + random.nextInt(8), PUT, 10).add(4 + random.nextInt(8), PUT, 20);
+      }
+
+      assertThat(kind(nights)).as("series %d", i).isEqualTo(Kind.WORSE);
+    }
+  }
+
   @ParameterizedTest
   @CsvSource({"3, UNCHANGED", "6, UNCHANGED", "7, WORSE"})
   void theEndOfAnImprovementIsALossOnlyIfThatLasted(int good, Kind expected) {
