@@ -23,13 +23,9 @@ final class Levels {
    * The points between two changes.
    *
    * @param to exclusive
-   * @param values without outliers
+   * @param mean without outliers
    */
-  private record Level(int from, int to, double[] values) {
-    double mean() {
-      return StudentT.mean(values, 0, values.length);
-    }
-
+  private record Level(int from, int to, double mean) {
     boolean lasting() {
       return to - from >= LASTING_POINTS;
     }
@@ -92,11 +88,17 @@ final class Levels {
     int from = 0;
     for (int i = 0; i <= changes.size(); i++) {
       int to = i == changes.size() ? costs.length : changes.get(i).index();
-      levels.add(new Level(from, to, usual(from, to)));
+      double[] values = usual(from, to);
+      if (values.length >= LastingChanges.MIN_POINTS) {
+        levels.add(new Level(from, to, StudentT.mean(values, 0, values.length)));
+      }
       from = to;
     }
-    levels.removeIf(level -> level.values().length < LastingChanges.MIN_POINTS);
     return levels;
+  }
+
+  private double[] values(Level level) {
+    return usual(level.from(), level.to());
   }
 
   private double[] usual(int from, int to) {
@@ -108,8 +110,8 @@ final class Levels {
    * few results must not end that loss.
    */
   private boolean worse(Level level, Level baseline, OptionalDouble lossLevel) {
-    double[] both = Doubles.concat(baseline.values(), level.values());
-    Shift shift = new StudentT().compare(both, 0, baseline.values().length, both.length);
+    double[] both = Doubles.concat(values(baseline), values(level));
+    Shift shift = new StudentT().compare(both, 0, values(baseline).length, both.length);
     boolean nearLoss =
         lossLevel.isPresent() && level.mean() > (baseline.mean() + lossLevel.getAsDouble()) / 2;
     return shift.ratio() > 1
@@ -131,9 +133,8 @@ final class Levels {
     double[] between = usual(point + 1, level.from());
     // an accepted spike must not outweigh the healthy results that follow it
     double[] own = {Math.min(costs[point], level.mean())};
-    double[] all = Doubles.concat(earlier, own, between, level.values());
-    return PlausibleStarts.of(all, all.length - level.values().length).lastBefore()
-        < earlier.length;
+    double[] all = Doubles.concat(earlier, own, between, values(level));
+    return PlausibleStarts.of(all, all.length - values(level).length).lastBefore() < earlier.length;
   }
 
   /** Whether the level's later points are no worse than the accepted one, apart from noise. */
@@ -146,7 +147,7 @@ final class Levels {
     double approved =
         Math.max(costs[point], Spikes.median(Arrays.copyOfRange(costs, first, point + 1)));
     double noise =
-        Math.max(Outliers.medianDeviation(costs), Outliers.medianDeviation(level.values()));
+        Math.max(Outliers.medianDeviation(costs), Outliers.medianDeviation(values(level)));
     return StudentT.mean(later, 0, later.length) - approved
         <= Math.max(Math.log1p(limits.minMagnitude()), Spikes.limit(noise));
   }

@@ -35,15 +35,6 @@ public record TestBed(
     return new TestBed(alone.profile, alone.where, OptionalInt.of(pair.side()), "");
   }
 
-  TestBed withSetup(String name) {
-    return new TestBed(profile, where, side, name);
-  }
-
-  /** Adds the setup, if there is one, to the name of tests. */
-  String qualified(String tests) {
-    return setup.isEmpty() ? tests : tests + " (" + setup + ")";
-  }
-
   public static TestBed of(ResultSummary result) {
     Map<EnvironmentKey, String> where = new EnumMap<>(EnvironmentKey.class);
     Arrays.stream(EnvironmentKey.values())
@@ -56,6 +47,15 @@ public record TestBed(
         where,
         OptionalInt.empty(),
         "");
+  }
+
+  TestBed withSetup(String name) {
+    return new TestBed(profile, where, side, name);
+  }
+
+  /** Adds the setup, if there is one, to the name of tests. */
+  String qualified(String tests) {
+    return setup.isEmpty() ? tests : tests + " (" + setup + ")";
   }
 
   /** Whether a key is part of the test bed. Changes to other keys are reported as events. */

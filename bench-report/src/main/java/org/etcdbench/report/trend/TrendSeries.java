@@ -1,5 +1,6 @@
 package org.etcdbench.report.trend;
 
+import com.google.common.primitives.ImmutableIntArray;
 import com.google.common.primitives.Ints;
 import java.util.Arrays;
 import java.util.List;
@@ -53,6 +54,7 @@ public record TrendSeries(
     changes = List.copyOf(changes);
     spikes = List.copyOf(spikes);
     events = List.copyOf(events);
+    countedPoints = ImmutableIntArray.copyOf(countedPoints).asList();
   }
 
   /** Whether the series follows the ratio of a build to its reference. */

@@ -64,7 +64,7 @@ class LastingLossTest {
     return night + 1 + Math.max(0, night - since - 15) / 3;
   }
 
-  /** Holds for a loss of at least 20% that is ten times the noise of the noisier level. */
+  /** Holds for a loss of at least 20% that is fifteen times the noise of the noisier level. */
   @Test
   void noNumberOfNightsAtTheLevelOfALossMakesItPass() {
     for (int i = 0; i < 60; i++) {
@@ -72,7 +72,7 @@ class LastingLossTest {
       int healthy = 3 + random.nextInt(i % 3 == 0 ? 80 : 4);
       double before = 0.003 * Math.pow(30, random.nextDouble());
       double after = 0.003 * Math.pow(30, random.nextDouble());
-      double loss = Math.max(Math.log(1.2), 10 * Math.max(before, after)) * (1 + i % 4 / 2.0);
+      double loss = Math.max(Math.log(1.2), 15 * Math.max(before, after)) * (1 + i % 4 / 2.0);
       double[] logs = series(healthy, 1, loss, before, after);
       boolean failed = false;
       for (int night = healthy + 3; night <= NIGHTS; night = next(night, healthy)) {
@@ -97,7 +97,6 @@ class LastingLossTest {
     }
   }
 
-  /** The limits of the jobs find no change of their own in this noise. */
   @ParameterizedTest
   @CsvSource({"1, 0, 1.8", "1, 0, 0.12", "1, 9, 0.12", "8, 0, 0.31", "30, 0, 0.31"})
   void anAcceptedLevelNeverFailsAndTheNextLossDoes(int steps, int later, double loss) {

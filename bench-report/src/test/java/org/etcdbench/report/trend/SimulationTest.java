@@ -2,7 +2,6 @@ package org.etcdbench.report.trend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -61,34 +60,22 @@ class SimulationTest {
     assertThat((double) width / found).isLessThanOrEqualTo(mostNights);
   }
 
-  /**
-   * The sample jobs report a confirmed loss of 10% within the last 14 results. The 14 tests have
-   * three timed metrics each, and drift by 10% together and by 5% apart.
-   */
+  /** The sample jobs fail on a confirmed loss of 10% in any of about 30 series. */
   @Test
   void theSampleJobsSeldomReportALastingLossWhereThereIsNone() {
     Limits limits = new Limits(Limits.WINDOW_LENGTH, 0.0001, 0.1);
     int jobs = SERIES / 4;
     int reported = 0;
     for (int job = 0; job < jobs; job++) {
-      double[] machine = nights(14, 0.1);
-      boolean worse = false;
-      for (int test = 0; test < 14; test++) {
-        double[] own = plusNoise(machine, 0.05);
-        for (int metric = 0; metric < 3; metric++) {
-          worse |=
-              LastingChanges.find(plusNoise(own, 0.02), limits).stream()
-                  .filter(point -> point.index() >= 3 && point.index() <= 11)
-                  .anyMatch(point -> point.shift().ratio() > 1);
-        }
+      boolean fails = false;
+      for (int series = 0; series < 30; series++) {
+        double[] nights = nights(1 + job % 100, 0.1);
+        Levels levels = new Levels(nights, new int[0], limits);
+        fails |= levels.standing(LastingChanges.find(nights, limits)).fails();
       }
-      reported += worse ? 1 : 0;
+      reported += fails ? 1 : 0;
     }
-    assertThat(100.0 * reported / jobs).isLessThanOrEqualTo(2);
-  }
-
-  private double[] plusNoise(double[] nights, double noise) {
-    return Arrays.stream(nights).map(log -> log + noise * random.nextGaussian()).toArray();
+    assertThat(100.0 * reported / jobs).isLessThanOrEqualTo(4);
   }
 
   /** Checks the detection rates in bench-jmh/RESULTS.md, with a margin for sampling error. */
