@@ -164,10 +164,10 @@ jobs:
           # it. An alarm lasts until it is accepted, so the limits are stricter than the defaults.
           if [ -z "$REFERENCE" ] && [ "$code" -ne 10 ]; then
             lasting=0
-            "$BENCH" trend "$RESULTS" --p-value 0.0001 --min-change 10 --metrics qps,latency.p50,cpu,memory.resident --fail-on-regression >lasting.txt || lasting=$?
+            "$BENCH" trend "$RESULTS" --p-value 0.00001 --min-change 15 --metrics qps,latency.p50,cpu,memory.resident --fail-on-regression >lasting.txt || lasting=$?
             if [ "$lasting" -eq 10 ]; then
               cat lasting.txt
-              echo "::error title=Lasting loss::A figure is at least 10% worse than it was. See the summary."
+              echo "::error title=Lasting loss::A figure is at least 15% worse than it was. See the summary."
               { printf '\n## Lasting loss\n\n'; sed 's/^/    /' lasting.txt; } >>"$GITHUB_STEP_SUMMARY"
               exit 10
             fi

@@ -136,7 +136,7 @@ esac
 # A new etcd version restarts the baseline, so only trend finds a loss that arrives with it. An
 # alarm lasts until it is accepted, so the limits are stricter than the defaults.
 if [ -z "$REFERENCE" ] && [ $code -ne 10 ]; then
-  "$BENCH" trend "$RESULTS" --p-value 0.0001 --min-change 10 --metrics qps,latency.p50,cpu,memory.resident --fail-on-regression >"$REPORTS/lasting.txt" 2>&1
+  "$BENCH" trend "$RESULTS" --p-value 0.00001 --min-change 15 --metrics qps,latency.p50,cpu,memory.resident --fail-on-regression >"$REPORTS/lasting.txt" 2>&1
   if [ $? -eq 10 ]; then
     problem="lasting loss${problem:+; $problem}"
     { cat "$REPORTS/lasting.txt"; printf '\nTonight against its own baseline:\n'; cat "$REPORTS/last.txt"; } >"$REPORTS/last.new"

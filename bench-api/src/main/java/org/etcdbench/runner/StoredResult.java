@@ -1,12 +1,10 @@
 package org.etcdbench.runner;
 
-import org.etcdbench.core.result.store.Summaries;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -15,6 +13,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.result.store.Summaries;
 
 /** A result in a folder of results. */
 record StoredResult(Path path, ResultSummary summary) {

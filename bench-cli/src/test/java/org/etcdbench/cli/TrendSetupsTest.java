@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.DoubleFunction;
@@ -103,6 +104,17 @@ class TrendSetupsTest {
 
     trend().endsWith(ExitCode.REGRESSION);
     assertThat(series()).hasSize(1);
+  }
+
+  @Test
+  void recreatedClustersBecomeTheBaselineOfTheGateAfterFiveResults() throws IOException {
+    List<Integer> codes = new ArrayList<>();
+    for (int night = 0; night < 7; night++) {
+      Path tonight = keep(ms -> cluster(ms, "member-" + nights), night < 6 ? 2 : 12);
+      codes.add(CliRun.runBare("gate", "--baseline=" + results, tonight.toString()).code());
+    }
+
+    assertThat(codes).containsExactly(12, 12, 12, 12, 12, 0, 10);
   }
 
   @Test

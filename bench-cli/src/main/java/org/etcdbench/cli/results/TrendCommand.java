@@ -22,7 +22,6 @@ import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.SetupDifferences;
-import org.etcdbench.core.result.store.Baselines;
 import org.etcdbench.core.result.store.Summaries;
 import org.etcdbench.core.util.ShellWords;
 import org.etcdbench.report.compare.RowPattern;
@@ -38,6 +37,7 @@ import org.etcdbench.report.trend.TrendMetric;
 import org.etcdbench.report.trend.TrendSettings;
 import org.etcdbench.report.trend.TrendView;
 import org.etcdbench.report.write.TerminalWriter;
+import org.etcdbench.runner.Acceptance;
 import org.etcdbench.runner.RunRefusedException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -151,7 +151,7 @@ public final class TrendCommand implements Callable<Integer> {
           directory
               + ": contains no tests measured by etcd-bench; imported results cannot be used for a trend");
     }
-    Set<String> accepted = accepted();
+    Set<String> accepted = Acceptance.stored(directory);
     SetupDifferences differences = SetupDifferences.among(read.results());
     Trend trend =
         Options.read(
@@ -184,14 +184,6 @@ public final class TrendCommand implements Callable<Integer> {
     return skipped.newest().isPresent() ? ExitCode.INVALID : ExitCode.OK;
   }
 
-  private Set<String> accepted() {
-    try {
-      return new Baselines(directory).accepted();
-    } catch (IOException e) {
-      throw new UsageException(String.valueOf(e.getMessage()));
-    }
-  }
-
   /** Not on the page, which users forward, because a path can name its user. */
   private void printHowToAccept(Trend trend, ResultsDirectory read) {
     PrintWriter out = spec.commandLine().getOut();
@@ -203,7 +195,7 @@ public final class TrendCommand implements Callable<Integer> {
     for (ResultSummary result : results) {
       out.println(
           "  "
-              + ShellWords.quoted(surroundings.screen().program())
+              + surroundings.screen().program()
               + " gate --accept "
               + ShellWords.quoted(
                   read.directoryOf(result).toAbsolutePath().normalize().toString()));

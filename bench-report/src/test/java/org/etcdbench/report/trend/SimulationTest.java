@@ -60,10 +60,10 @@ class SimulationTest {
     assertThat((double) width / found).isLessThanOrEqualTo(mostNights);
   }
 
-  /** The sample jobs fail on a confirmed loss of 10% in any of about 30 series. */
+  /** The sample jobs fail on a confirmed loss of 15% in any of about 30 series. */
   @Test
   void theSampleJobsSeldomReportALastingLossWhereThereIsNone() {
-    Limits limits = new Limits(Limits.WINDOW_LENGTH, 0.0001, 0.1);
+    Limits limits = new Limits(Limits.WINDOW_LENGTH, 0.00001, 0.15);
     int jobs = SERIES / 4;
     int reported = 0;
     for (int job = 0; job < jobs; job++) {
@@ -75,7 +75,7 @@ class SimulationTest {
       }
       reported += fails ? 1 : 0;
     }
-    assertThat(100.0 * reported / jobs).isLessThanOrEqualTo(4);
+    assertThat(100.0 * reported / jobs).isLessThanOrEqualTo(1);
   }
 
   /** Checks the detection rates in bench-jmh/RESULTS.md, with a margin for sampling error. */
