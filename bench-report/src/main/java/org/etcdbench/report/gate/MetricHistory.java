@@ -46,7 +46,7 @@ final class MetricHistory {
    * Neighboring nights share some of their luck, and the baseline keeps it for good, so its mean is
    * taken to be as precise as that of half as many results. {@code LongSeriesTest} has the rates.
    */
-  private static final double INDEPENDENT_SHARE = 0.5;
+  static final double INDEPENDENT_SHARE = 0.5;
 
   private final Rules rules;
   private final List<Observation> all;
