@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.etcdbench.cluster.Allowance;
 import org.etcdbench.core.profile.ProfileOverride;
@@ -266,12 +267,18 @@ public final class Bench {
     return slo(latencyTarget(latency, limit));
   }
 
-  /** Like {@link #slo(Slo.Figure, Duration)}, for one built-in operation or custom test. */
+  /**
+   * Like {@link #slo(Slo.Figure, Duration)}, for one built-in operation or custom test: {@code
+   * slo("increment", Slo.Figure.P99, ofMillis(20))}.
+   */
   public Bench slo(String name, Slo.Figure latency, Duration limit) {
     return addTarget(name + "." + latencyTarget(latency, limit).text());
   }
 
-  /** Like {@link #slo(Slo.Figure, Duration)}, for any target: {@code Slo.parse("put.qps>500")}. */
+  /**
+   * Like {@link #slo(Slo.Figure, Duration)}, for any target: {@code Slo.parse("put.qps>500")}, or
+   * {@code Slo.parse("call(increment).qps>500")} for a custom test.
+   */
   public Bench slo(Slo target) {
     return addTarget(target.text());
   }
@@ -443,6 +450,10 @@ public final class Bench {
     return new Bench(settings.checkedBy(check));
   }
 
+  Bench afterRun(Consumer<Result> receiver) {
+    return new Bench(settings.withAfterRun(receiver));
+  }
+
   private Bench at(Placement other) {
     return new Bench(settings.withPlacement(other));
   }
@@ -456,7 +467,9 @@ public final class Bench {
    *     interrupted
    */
   public Result run() {
-    return execute(RunMethod.RUN, newRuns()).get(0);
+    Result result = execute(RunMethod.RUN, newRuns()).get(0);
+    settings.afterRun().accept(result);
+    return result;
   }
 
   private Experiment newRuns() {

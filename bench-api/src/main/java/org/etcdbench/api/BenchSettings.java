@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.etcdbench.core.profile.ProfileOverride;
 import org.etcdbench.core.result.RunGoal;
@@ -24,6 +25,7 @@ import org.etcdbench.runner.RunProfile;
  *
  * @param values the profile keys that override the profile, in the order in which they were set
  * @param goal when to stop adding runs; empty for a fixed number
+ * @param afterRun receives each result of {@link Bench#run}
  */
 record BenchSettings(
     Placement placement,
@@ -32,7 +34,8 @@ record BenchSettings(
     OwnTests own,
     Optional<RunGoal> goal,
     boolean pprof,
-    Launch.Check check) {
+    Launch.Check check,
+    Consumer<Result> afterRun) {
 
   private static final Profile ONE_TEST =
       new Profile("library", "scenarios:\n  - operation: put\n");
@@ -49,15 +52,23 @@ record BenchSettings(
 
   static BenchSettings at(Placement placement) {
     return new BenchSettings(
-        placement, ONE_TEST, Map.of(), OwnTests.NONE, Optional.empty(), false, Launch.Check.NONE);
+        placement,
+        ONE_TEST,
+        Map.of(),
+        OwnTests.NONE,
+        Optional.empty(),
+        false,
+        Launch.Check.NONE,
+        result -> {});
   }
 
   BenchSettings withPlacement(Placement other) {
-    return new BenchSettings(other, profile, values, own, goal, pprof, check);
+    return new BenchSettings(other, profile, values, own, goal, pprof, check, afterRun);
   }
 
   BenchSettings withProfile(String name, String text) {
-    return new BenchSettings(placement, new Profile(name, text), values, own, goal, pprof, check);
+    return new BenchSettings(
+        placement, new Profile(name, text), values, own, goal, pprof, check, afterRun);
   }
 
   /** Sets a key that the user did not name. */
@@ -79,7 +90,7 @@ record BenchSettings(
 
   private BenchSettings with(String key, Value value) {
     return new BenchSettings(
-        placement, profile, Bench.with(values, key, value), own, goal, pprof, check);
+        placement, profile, Bench.with(values, key, value), own, goal, pprof, check, afterRun);
   }
 
   /** Empty for {@code steady}, and for a wrong value, which the profile's reader reports. */
@@ -104,20 +115,26 @@ record BenchSettings(
   }
 
   BenchSettings withOwn(OwnTests tests) {
-    return new BenchSettings(placement, profile, values, tests, goal, pprof, check);
+    return new BenchSettings(placement, profile, values, tests, goal, pprof, check, afterRun);
   }
 
   BenchSettings withGoal(RunGoal other) {
-    return new BenchSettings(placement, profile, values, own, Optional.of(other), pprof, check);
+    return new BenchSettings(
+        placement, profile, values, own, Optional.of(other), pprof, check, afterRun);
   }
 
   BenchSettings withPprof() {
-    return new BenchSettings(placement, profile, values, own, goal, true, check);
+    return new BenchSettings(placement, profile, values, own, goal, true, check, afterRun);
   }
 
   /** Adds a check of the plan, which runs before the earlier ones. */
   BenchSettings checkedBy(Launch.Check more) {
-    return new BenchSettings(placement, profile, values, own, goal, pprof, more.andThen(check));
+    return new BenchSettings(
+        placement, profile, values, own, goal, pprof, more.andThen(check), afterRun);
+  }
+
+  BenchSettings withAfterRun(Consumer<Result> receiver) {
+    return new BenchSettings(placement, profile, values, own, goal, pprof, check, receiver);
   }
 
   boolean sets(Setting<?> setting) {

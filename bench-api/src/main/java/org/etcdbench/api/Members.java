@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.etcdbench.cluster.Cluster;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.cluster.ClusterProvider;
@@ -20,6 +21,7 @@ import org.etcdbench.runner.Runner;
 public final class Members implements AutoCloseable {
   private final ClusterProvider provider;
   private final Cluster cluster;
+  private final List<Result> unread = new CopyOnWriteArrayList<>();
 
   Members(Runner runner, int size) throws ClusterException, IOException, InterruptedException {
     this.provider = runner.openClusters(new LogListener());
@@ -64,7 +66,22 @@ public final class Members implements AutoCloseable {
   public Bench bench() {
     return new Bench(Placement.of(endpoints(), Optional.of(cluster.access())))
         .hashUpTo(ExistingSettings.MODERATE_HASH_BYTES)
-        .set("stop-if", "never");
+        .set("stop-if", "never")
+        .afterRun(this::remember);
+  }
+
+  private void remember(Result result) {
+    unread.add(result);
+    unread.removeIf(one -> !one.hasUnreadTargets());
+  }
+
+  /**
+   * Returns the results of {@link Bench#run} on {@link #bench} that have targets, and on which
+   * neither {@link Result#targets} nor {@link Result#assertTargets} has been called, oldest first.
+   * The JUnit extension asserts their targets after each test.
+   */
+  public List<Result> resultsWithUnreadTargets() {
+    return unread.stream().filter(Result::hasUnreadTargets).toList();
   }
 
   /** Stops the members and deletes their data. */

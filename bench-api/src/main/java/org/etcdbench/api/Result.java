@@ -50,6 +50,7 @@ public final class Result {
 
   private final Optional<Path> directory;
   private final CodeFailures failures;
+  private volatile boolean targetsRead;
 
   Result(BenchResult details, Optional<Path> directory) {
     this(details, directory, new CodeFailures());
@@ -124,7 +125,8 @@ public final class Result {
 
   /**
    * Returns the targets of {@link Bench#slo} or of the profile, with their outcomes as the summary
-   * shows them. A target that is neither {@code met()} nor {@code missed()} could not be checked.
+   * shows them. A target that is neither {@code met()} nor {@code missed()} could not be checked. A
+   * JUnit test that calls this decides itself whether a miss fails it.
    *
    * @throws IllegalStateException for a capacity search, whose trials miss their targets on purpose
    */
@@ -136,8 +138,8 @@ public final class Result {
    * Fails the calling test unless every target was met.
    *
    * @throws AssertionError if a target was missed
-   * @throws BenchException if requests or an assertion in custom code failed, or etcd violated a
-   *     guarantee
+   * @throws BenchException if requests or an assertion in custom code failed, that code is invalid
+   *     because it did not wait, or etcd violated a guarantee
    * @throws InconclusiveException if a target could not be checked, or a row is invalid
    * @throws IllegalStateException if there is no target, or this is a capacity search
    */
@@ -172,7 +174,12 @@ public final class Result {
       throw new IllegalStateException(
           details.id() + " is a capacity search; use capacityPerSec() instead");
     }
+    targetsRead = true;
     return Summary.of(details);
+  }
+
+  boolean hasUnreadTargets() {
+    return !targetsRead && !details.kind().hasTrials() && !details.profile().objectives().isEmpty();
   }
 
   /** Returns whether {@link Bench#precisionPct} was set and reached. */

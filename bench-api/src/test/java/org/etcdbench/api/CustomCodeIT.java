@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RequestImpact;
+import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.testing.tier.QuickSystemTest;
@@ -74,6 +75,17 @@ class CustomCodeIT {
 
   private static Stream<Finding.Code> codes(Row row) {
     return row.details().verdict().findings().stream().map(Finding::code);
+  }
+
+  @Test
+  void theMembersListAResultUntilItsTargetsAreRead() {
+    Bench bench = calls(5).measureBlocking("mine", i -> {});
+    Result withoutTarget = bench.run();
+    Result result = bench.slo(Slo.parse("qps>1")).run();
+
+    assertThat(members.resultsWithUnreadTargets()).contains(result).doesNotContain(withoutTarget);
+    assertThat(result.targets()).hasSize(1);
+    assertThat(members.resultsWithUnreadTargets()).doesNotContain(result);
   }
 
   @Test

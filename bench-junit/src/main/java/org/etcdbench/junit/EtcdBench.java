@@ -13,6 +13,10 @@ import org.junit.jupiter.api.parallel.Isolated;
  * org.etcdbench.api.Bench} or {@link org.etcdbench.api.Members}. The cluster starts when the first
  * test needs it, and stops after the last test of the class.
  *
+ * <p>After a test, {@link org.etcdbench.api.Result#assertTargets} is called on each result of
+ * {@link org.etcdbench.api.Bench#run} on that cluster that has targets, unless the test has called
+ * it or {@link org.etcdbench.api.Result#targets}. Runs outside a test are checked after the class.
+ *
  * <p>A test with an inconclusive measurement, for example on a busy machine, fails, unless {@link
  * #failIfInconclusive} is false. No other test in the same process runs concurrently.
  */

@@ -42,7 +42,9 @@ class TestRulesTest {
       Set.of(
           "org.etcdbench.junit.BenchExtensionIT$Subject",
           "org.etcdbench.junit.InconclusiveAssertionsTest$ByDefault",
-          "org.etcdbench.junit.InconclusiveAssertionsTest$OptedOut");
+          "org.etcdbench.junit.InconclusiveAssertionsTest$OptedOut",
+          "org.etcdbench.junit.UnreadTargetsIT$ByDefault",
+          "org.etcdbench.junit.UnreadTargetsIT$OptedOut");
 
   private static final List<Class<? extends Annotation>> LIFECYCLE =
       List.of(
