@@ -26,7 +26,6 @@ final class AsyncDriver<S> extends OwnDriver<S> {
   private final OwnOperation.WithState<S> operation;
   private final Time time;
   private final BlockingCheck check;
-  private final WaitCheck waits;
   private final Thread watchdog;
 
   /** The call that has not returned its stage yet. */
@@ -46,7 +45,6 @@ final class AsyncDriver<S> extends OwnDriver<S> {
     this.operation = operation;
     this.time = time;
     this.check = new BlockingCheck(test.name(), time);
-    this.waits = new WaitCheck(test.name());
     this.watchdog = daemons("own-operation-watchdog").newThread(this::watch);
   }
 
@@ -69,18 +67,22 @@ final class AsyncDriver<S> extends OwnDriver<S> {
     Starting call = new Starting(completion, time.nanoTime());
     starting.set(call);
     long index = nextIndex();
+    boolean sampled = WaitCheck.samples(index);
+    long cpuBeforeNs = sampled ? ThreadUse.currentCpuNs() : 0;
     CompletableFuture<?> stage =
         CompletableFuture.completedFuture(index)
             .thenCompose(same -> check.around(() -> operation.call(state(), index)));
     if (starting.compareAndSet(call, null)) {
       boolean doneAtOnce = stage.isDone();
+      long offCpuNs =
+          sampled ? time.nanoTime() - call.sinceNs() - (ThreadUse.currentCpuNs() - cpuBeforeNs) : 0;
       var unused =
           stage
               .orTimeout(timeout().toNanos(), TimeUnit.NANOSECONDS)
               .whenCompleteAsync(
                   (value, failure) -> {
-                    if (failure == null && WaitCheck.samples(index)) {
-                      waits.addAsync(doneAtOnce, value);
+                    if (failure == null && sampled) {
+                      waits().addAsync(doneAtOnce, offCpuNs, value);
                     }
                     end(completion, failure);
                   },
@@ -120,14 +122,13 @@ final class AsyncDriver<S> extends OwnDriver<S> {
   }
 
   @Override
-  Optional<Finding> misuse() {
-    // code that blocks also returns a completed stage
-    return check
-        .finding()
-        .or(
-            () ->
-                waits.finding(
-                    "return the request's future, and chain further requests with thenCompose"));
+  Optional<Finding> blocked() {
+    return check.finding();
+  }
+
+  @Override
+  String howToWait() {
+    return "return the request's future, and chain further requests with thenCompose";
   }
 
   @Override

@@ -32,7 +32,6 @@ final class BlockingDriver<S> extends OwnDriver<S> {
 
   private final BlockingOperation.WithState<S> operation;
   private final Time time;
-  private final WaitCheck waits;
   private final ExecutorService threads =
       Executors.newCachedThreadPool(daemons(ThreadNames.BLOCKING_CLIENT));
   private final boolean openLoad;
@@ -53,7 +52,6 @@ final class BlockingDriver<S> extends OwnDriver<S> {
     super(setUp, test, failures);
     this.operation = operation;
     this.time = time;
-    this.waits = new WaitCheck(test.name());
     this.openLoad = test.load() instanceof OpenLoad;
   }
 
@@ -92,7 +90,7 @@ final class BlockingDriver<S> extends OwnDriver<S> {
     operation.call(state(), index);
     long tookNs = time.nanoTime() - beganNs;
     long cpuNs = ThreadUse.currentCpuNs() - before.cpuNs();
-    waits.addBlocking(ThreadUse.currentWaits() > before.waits(), tookNs - cpuNs);
+    waits().addBlocking(ThreadUse.currentWaits() > before.waits(), tookNs - cpuNs);
   }
 
   private void enforceTimeouts() {
@@ -202,8 +200,13 @@ final class BlockingDriver<S> extends OwnDriver<S> {
   }
 
   @Override
-  Optional<Finding> misuse() {
-    return waits.finding("call get() on the request's future, or return it from measure");
+  Optional<Finding> blocked() {
+    return Optional.empty();
+  }
+
+  @Override
+  String howToWait() {
+    return "call get() on the request's future, or return it from measure";
   }
 
   @Override

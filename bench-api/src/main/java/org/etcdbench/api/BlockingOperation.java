@@ -2,8 +2,8 @@ package org.etcdbench.api;
 
 /**
  * Blocking code to benchmark, such as {@code kv.put(key, value).get()}. Each client has its own
- * thread, so the code must be thread-safe. It must wait for its requests; if it does not, the
- * summary warns of that.
+ * thread, so the code must be thread-safe. It must wait for its requests; if it does not, it meets
+ * no latency target, and the test can be invalid.
  */
 @FunctionalInterface
 public interface BlockingOperation {

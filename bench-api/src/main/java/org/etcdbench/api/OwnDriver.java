@@ -14,6 +14,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.etcdbench.cluster.Cluster;
 import org.etcdbench.cluster.grpc.Endpoint;
@@ -21,6 +22,7 @@ import org.etcdbench.core.driver.Completion;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.run.load.CustomDriver;
+import org.etcdbench.core.run.load.ReceivedRequests;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
@@ -33,6 +35,7 @@ abstract class OwnDriver<S> implements CustomDriver {
   private final Scenario test;
   private final CodeFailures failures;
   private final ExceptionCheck exceptions;
+  private final WaitCheck waits;
   private final AtomicLong calls = new AtomicLong();
   private volatile SetUpState state = new SetUpState(null);
 
@@ -41,6 +44,7 @@ abstract class OwnDriver<S> implements CustomDriver {
     this.test = test;
     this.failures = failures;
     this.exceptions = new ExceptionCheck(test, failures);
+    this.waits = new WaitCheck(test.name());
   }
 
   /** Starts the driver's own threads, once the set-up has succeeded. */
@@ -52,15 +56,31 @@ abstract class OwnDriver<S> implements CustomDriver {
   /** Starts one call without blocking, and completes it within the timeout. */
   abstract void start(Completion completion);
 
-  /** Returns the finding if the code blocks, or does not wait, against its form's contract. */
-  abstract Optional<Finding> misuse();
+  /** Returns the finding if the code blocks, although its form must not. */
+  abstract Optional<Finding> blocked();
+
+  /** Says how code of this form waits for its requests. */
+  abstract String howToWait();
+
+  final WaitCheck waits() {
+    return waits;
+  }
+
+  @Override
+  public final Optional<Finding> missingWait(Supplier<Optional<ReceivedRequests>> received) {
+    // asynchronous code that blocks also returns a completed stage
+    Optional<Finding> missing =
+        blocked().isPresent() ? Optional.empty() : waits.finding(howToWait(), received);
+    missing.ifPresent(finding -> failures.warn(test, finding));
+    return missing;
+  }
 
   @Override
   public final List<Finding> findings() {
-    Optional<Finding> misuse = misuse();
-    misuse.ifPresent(finding -> failures.warn(test, finding));
+    Optional<Finding> blocked = blocked();
+    blocked.ifPresent(finding -> failures.warn(test, finding));
     failures.takeOfWarmup(test).forEach(exceptions::addEarlier);
-    return Stream.concat(exceptions.findings().stream(), misuse.stream()).toList();
+    return Stream.concat(exceptions.findings().stream(), blocked.stream()).toList();
   }
 
   @Override

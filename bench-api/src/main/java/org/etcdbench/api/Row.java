@@ -36,10 +36,11 @@ import org.etcdbench.report.util.Texts;
  * requests.
  *
  * <p>Invalid measurements cannot be read. Their accessors throw a {@link BenchException} if
- * requests or an assertion in custom code failed, or etcd violated a correctness guarantee, and an
- * {@link InconclusiveException} if the validity checks of the measurement itself failed. Latencies
- * also throw an {@link InconclusiveException} if they include the pauses of a CPU quota that was
- * not requested, or if delays of the load generator distorted them.
+ * requests or an assertion in custom code failed, that code did not wait for its requests, or etcd
+ * violated a correctness guarantee, and an {@link InconclusiveException} if the validity checks of
+ * the measurement itself failed. Latencies also throw an {@link InconclusiveException} if they
+ * include the pauses of a CPU quota that was not requested, or if delays of the load generator
+ * distorted them.
  */
 public final class Row {
   /** Findings that a busy machine cannot explain. */
@@ -49,6 +50,7 @@ public final class Row {
           Finding.Code.PROMISE_BROKEN,
           Finding.Code.DATA_DIFFERS,
           Finding.Code.CODE_BLOCKED,
+          Finding.Code.REQUESTS_NOT_AWAITED,
           Finding.Code.ASSERTION_FAILED);
 
   /** Findings of a test that was too slow for its load. */
@@ -229,14 +231,18 @@ public final class Row {
     return new Ratios(this, base);
   }
 
-  /** Says why this row lacks the figure of a target; empty if it has it, or is not concerned. */
+  /** Says why this row cannot decide a target; empty if it can, or is not concerned. */
   Optional<String> whyUnknown(Slo target) {
     if (!target.appliesTo(details.scenario()) || target.figure() == Slo.Figure.ERRORS) {
       return Optional.empty();
     }
     try {
       figure(Metrics.byName(target.figure().metric()));
-      return Optional.empty();
+      return details.verdict().findings().stream()
+          .filter(finding -> finding.code() == Finding.Code.CODE_DID_NOT_WAIT)
+          .filter(any -> target.figure() != Slo.Figure.QPS)
+          .map(Finding::message)
+          .findFirst();
     } catch (InconclusiveException e) {
       return Optional.ofNullable(e.getMessage());
     }
@@ -272,7 +278,7 @@ public final class Row {
     return reasons().stream().map(Finding::code).anyMatch(codes::contains);
   }
 
-  /** Whether requests or an assertion failed, or etcd violated a guarantee. */
+  /** Whether requests failed, custom code is wrong, or etcd violated a guarantee. */
   boolean faulty() {
     return hasAny(FAULTS);
   }

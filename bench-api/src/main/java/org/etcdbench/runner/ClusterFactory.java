@@ -102,7 +102,11 @@ final class ClusterFactory {
           existing
               .orElseThrow()
               .provider(
-                  job, result.id(), LargestTotal.of(job.writes(), options.invocation()), listener);
+                  job,
+                  result.id(),
+                  OwnClusters.setup(existing.orElseThrow(), options).startedByTool(),
+                  LargestTotal.of(job.writes(), options.invocation()),
+                  listener);
       case DOCKER ->
           ((Site.Containers) job.site())
               .factory()

@@ -174,7 +174,8 @@ record ExistingMembers(
         : Duration.ofNanos(Math.round(Median.upper(seconds) * Units.NS_PER_S));
   }
 
-  ClusterProvider provider(Job job, String resultId, GrowthAdvice advice, RunnerListener listener)
+  ClusterProvider provider(
+      Job job, String resultId, boolean startedByTool, GrowthAdvice advice, RunnerListener listener)
       throws InterruptedException {
     MemberFacts facts = pages(job.plan()).facts(safety.quotaBytes(), access, time);
     // the process ID and clock distinguish runs that start in the same second
@@ -189,7 +190,8 @@ record ExistingMembers(
             safety.hashUpToBytes(),
             WriteForecast.foreseenBytes(job.writes()),
             RunRefusedException.checked(() -> VersionPrefix.parse(job.plan().etcdVersion())),
-            readOnlyKey.orElse(null));
+            readOnlyKey.orElse(null),
+            startedByTool);
     if (!safety.keepKeys() && readOnlyKey.isEmpty()) {
       listener.keysMayRemain(
           "keys may be left under "

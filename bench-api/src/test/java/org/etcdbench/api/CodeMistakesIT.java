@@ -9,14 +9,21 @@ import io.etcd.jetcd.Client;
 import io.etcd.jetcd.KV;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.MemberSetup;
+import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.summary.Objective;
+import org.etcdbench.runner.OwnClusters;
 import org.etcdbench.testing.tier.QuickSystemTest;
 import org.etcdbench.testing.tier.SystemTest;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The reports and exceptions for custom code that fails, or does not wait for its requests. */
 class CodeMistakesIT {
@@ -36,6 +43,12 @@ class CodeMistakesIT {
   static void stopIt() {
     client.close();
     members.close();
+  }
+
+  /** Requests that a test did not wait for must not reach the members during the next one. */
+  @AfterEach
+  void awaitEarlierRequests() {
+    kv.put(KEY, KEY).join();
   }
 
   private static Bench calls(int count) {
@@ -170,20 +183,70 @@ class CodeMistakesIT {
   @Test
   @SuppressWarnings("FutureReturnValueIgnored") // the mistake under test
   @QuickSystemTest
-  void onlyCodeThatDoesNotWaitGetsTheWarning() {
+  void onlyCodeThatSendsRequestsWithoutWaitingIsInvalid() {
     Result result =
         calls(150)
-            .measureBlocking("waits", i -> kv.put(KEY, KEY).get())
             .measureBlocking("returns", i -> {})
-            .measure("composes", i -> kv.get(KEY).thenCompose(read -> kv.put(KEY, KEY)))
-            .measure("nests", i -> kv.get(KEY).thenApply(read -> kv.put(KEY, KEY)))
             .measure("completes", i -> CompletableFuture.completedFuture(i))
+            .measureBlocking("waits", i -> kv.put(KEY, KEY).get())
+            .measure("composes", i -> kv.get(KEY).thenCompose(read -> kv.put(KEY, KEY)))
             .run();
+    Result nests =
+        calls(150).measure("nests", i -> kv.get(KEY).thenApply(read -> kv.put(KEY, KEY))).run();
 
     assertThat(result.rows())
-        .filteredOn(row -> codes(row).contains(Finding.Code.CODE_DID_NOT_WAIT))
+        .filteredOn(row -> codes(row).contains(Finding.Code.CODE_SENT_NOTHING))
         .extracting(Row::name)
-        .containsExactly("returns", "nests", "completes");
-    assertThat(result.toString()).contains("thenCompose");
+        .containsExactly("returns", "completes");
+    assertThat(result.rows())
+        .flatExtracting(CodeMistakesIT::codes)
+        .doesNotContain(Finding.Code.CODE_DID_NOT_WAIT, Finding.Code.REQUESTS_NOT_AWAITED);
+    assertThat(codes(nests.row("nests"))).contains(Finding.Code.REQUESTS_NOT_AWAITED);
+    assertThat(nests.toString()).contains("thenCompose");
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // the mistake under test
+  private static Bench withoutGet(Bench bench) {
+    return bench.measureBlocking("forgets", i -> kv.put(KEY, KEY)).slo(Slo.parse("p50<60s"));
+  }
+
+  @Test
+  @QuickSystemTest
+  void aPutWithoutGetIsInvalidAlsoWhenItIsStored(@TempDir Path folder) {
+    Result result = EtcdBench.load(withoutGet(calls(150)).run().keep(folder));
+
+    assertThat(codes(result.row("forgets"))).contains(Finding.Code.REQUESTS_NOT_AWAITED);
+    assertThat(result.targets()).noneMatch(Objective::met);
+    assertThatThrownBy(result::assertTargets).isInstanceOf(BenchException.class);
+  }
+
+  @Test
+  @QuickSystemTest
+  void onMembersThatSomeoneElseStartedItIsANoteAndMeetsNoTarget() {
+    Bench bench = withoutGet(calls(150));
+    OwnClusters.stopped(members.endpoints());
+    try {
+      Result result = bench.saturate().run();
+
+      assertThat(codes(result.row("forgets")))
+          .contains(Finding.Code.CODE_DID_NOT_WAIT)
+          .doesNotContain(Finding.Code.REQUESTS_NOT_AWAITED);
+      assertThat(result.targets()).noneMatch(Objective::met);
+    } finally {
+      OwnClusters.started(members.endpoints(), new MemberSetup(true, null, null, null));
+    }
+  }
+
+  @Test
+  @SystemTest
+  void aPutWithoutGetEndsACapacitySearch() {
+    Bench bench = withoutGet(members.bench().set("generator-warmup", "0s"));
+
+    BenchException thrown =
+        catchThrowableOfType(
+            BenchException.class,
+            () -> bench.capacity(CapacitySearch.meeting("p90<60s").quick().atLeast(50)));
+
+    assertThat(thrown.partialResult().orElseThrow().capacityPerSec()).isEmpty();
   }
 }

@@ -14,9 +14,11 @@ import java.util.stream.Stream;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.scenario.Consistency;
+import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.Slo.Figure;
 import org.etcdbench.report.summary.Objective;
+import org.etcdbench.report.summary.Objective.Verdict;
 import org.etcdbench.runner.Experiment;
 import org.junit.jupiter.api.Test;
 
@@ -87,6 +89,36 @@ class TargetsTest {
         puts()
             .row(ResultSamples.range(3, Consistency.SERIALIZABLE), 5, 1, new Finding(reason, "x")),
         "put.mean<3ms");
+  }
+
+  @Test
+  void callsThatDidNotWaitCanMissALatencyTargetButNotMeetOne() {
+    ResultSamples calls = calls(Finding.Code.CODE_DID_NOT_WAIT);
+
+    assertThat(with(calls, "p50<1s", "mean<1ms", "qps>1", "errors<1%").targets())
+        .extracting(target -> target.outcomes().get(0).verdict())
+        .containsExactly(Verdict.UNKNOWN, Verdict.MISSED, Verdict.MET, Verdict.MET);
+    assertThatThrownBy(with(calls, "p50<1s")::assertTargets)
+        .isInstanceOf(InconclusiveException.class);
+    assertThat(with(calls, "p50<1s").as("junit")).contains("TARGET_UNKNOWN");
+    with(calls.row(ResultSamples.put(3), 5, 2), "put.p50<1s").assertTargets();
+  }
+
+  @Test
+  void requestsThatWereNotAwaitedAreAFaultOfTheCode() {
+    Result result = with(calls(Finding.Code.REQUESTS_NOT_AWAITED), "p50<1s");
+
+    assertThat(result.targets()).noneMatch(Objective::met);
+    assertThatThrownBy(result::assertTargets).isInstanceOf(BenchException.class);
+  }
+
+  @Test
+  void codeThatSentNothingCanMeetALatencyTarget() {
+    with(calls(Finding.Code.CODE_SENT_NOTHING), "p50<1s").assertTargets();
+  }
+
+  private static ResultSamples calls(Finding.Code code) {
+    return new ResultSamples().row(Scenarios.custom(), 5, 2, new Finding(code, "x"));
   }
 
   @Test

@@ -49,6 +49,11 @@ public interface Cluster extends AutoCloseable {
     return keyPrefix().isEmpty();
   }
 
+  /** Like {@link #managed}, but also if such members are measured as an existing cluster. */
+  default boolean startedByTool() {
+    return managed();
+  }
+
   /** Whether a load may compact the history of all keys. */
   default boolean mayCompact() {
     return managed();

@@ -70,6 +70,11 @@ final class ExistingCluster extends ConnectedCluster implements AwaitsMembers, D
   }
 
   @Override
+  public boolean startedByTool() {
+    return settings.startedByTool();
+  }
+
+  @Override
   public boolean mayCompact() {
     return settings.allowed().contains(Allowance.COMPACT);
   }

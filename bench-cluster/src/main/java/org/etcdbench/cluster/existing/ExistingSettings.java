@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param growthBytes the minimum expected database growth over all runs; 0 if unknown
  * @param version the etcd version that all members must run
  * @param readOnlyKey a key that the user may read, if the run writes nothing; otherwise null
+ * @param startedByTool whether etcd-bench started the members
  */
 public record ExistingSettings(
     List<URI> urls,
@@ -29,7 +30,8 @@ public record ExistingSettings(
     long hashUpToBytes,
     long growthBytes,
     VersionPrefix version,
-    @Nullable String readOnlyKey) {
+    @Nullable String readOnlyKey,
+    boolean startedByTool) {
   /**
    * The limit for hashes that are requested without one. Hashing this much takes about a second,
    * and can delay writes for longer.
@@ -48,7 +50,7 @@ public record ExistingSettings(
 
   /** Returns default settings: no extra actions allowed, no hashes, and unknown database growth. */
   public static ExistingSettings of(List<URI> urls, String runId) {
-    return new ExistingSettings(urls, runId, false, Set.of(), 0, 0, VersionPrefix.ANY, null);
+    return new ExistingSettings(urls, runId, false, Set.of(), 0, 0, VersionPrefix.ANY, null, false);
   }
 
   boolean readOnly() {

@@ -158,7 +158,7 @@ class ExistingClustersIT {
     ExistingClusters keeping =
         existing(
             new ExistingSettings(
-                urls(cluster), runId, true, Set.of(), 0, 0, VersionPrefix.ANY, null));
+                urls(cluster), runId, true, Set.of(), 0, 0, VersionPrefix.ANY, null, false));
     try (Cluster opened = keeping.open(3, "r1")) {
       prefill(opened, 1);
     }
@@ -335,7 +335,15 @@ class ExistingClustersIT {
       refuses(existing(named), "member " + victim + " (", "is not healthy", "lost the connection");
       ExistingSettings allowing =
           new ExistingSettings(
-              named, runId, false, Set.of(Allowance.UNREACHABLE), 0, 0, VersionPrefix.ANY, null);
+              named,
+              runId,
+              false,
+              Set.of(Allowance.UNREACHABLE),
+              0,
+              0,
+              VersionPrefix.ANY,
+              null,
+              false);
       refuses(
           existing(allowing), "is not healthy", "even with --allow-unreachable", "member remove");
       // without metrics, peer connectivity is unknown
@@ -417,7 +425,8 @@ class ExistingClustersIT {
                   ExistingSettings.MODERATE_HASH_BYTES,
                   16 * mib,
                   VersionPrefix.ANY,
-                  null)),
+                  null,
+                  false)),
           "this run will add about 16.0 MiB",
           "--allow-growth");
       for (int n = 0; theirs.control().statuses().get(0).dbSizeBytes() <= 13 * mib; n++) {
@@ -458,7 +467,8 @@ class ExistingClustersIT {
                   0,
                   0,
                   VersionPrefix.ANY,
-                  null))
+                  null,
+                  false))
           .open(3, "allowed")
           .close();
     }
@@ -476,7 +486,7 @@ class ExistingClustersIT {
 
   private ExistingSettings ofVersion(String version) {
     return new ExistingSettings(
-        urls(cluster), runId, false, Set.of(), 0, 0, VersionPrefix.parse(version), null);
+        urls(cluster), runId, false, Set.of(), 0, 0, VersionPrefix.parse(version), null, false);
   }
 
   /** The worst case for cleanup: the first member tried is connected but stalled. */
@@ -511,7 +521,8 @@ class ExistingClustersIT {
   @Test
   void doesNotHashADatabaseAboveTheLimit() throws Exception {
     ExistingSettings small =
-        new ExistingSettings(urls(cluster), runId, false, Set.of(), 1, 0, VersionPrefix.ANY, null);
+        new ExistingSettings(
+            urls(cluster), runId, false, Set.of(), 1, 0, VersionPrefix.ANY, null, false);
     try (Cluster opened = existing(small).open(3, "r1")) {
       ClusterSnapshot snapshot = opened.snapshot(true);
       assertThat(snapshot.data()).isEmpty();

@@ -42,6 +42,7 @@ final class RateTrials {
           Code.RUN_FAILED,
           Code.PROMISE_BROKEN,
           Code.CODE_BLOCKED,
+          Code.REQUESTS_NOT_AWAITED,
           Code.ASSERTION_FAILED,
           Code.DATA_DIFFERS,
           Code.TIMED_OUT);
@@ -190,9 +191,16 @@ final class RateTrials {
       return Optional.of(new Ended(End.OTHERS_WAITED, "stopped" + harm.get()));
     }
     return run.findings().stream()
-        .filter(finding -> FATAL.contains(finding.code()))
+        .filter(finding -> isFatal(finding.code()))
         .findFirst()
         .map(finding -> new Ended(End.FAILED, finding.message()));
+  }
+
+  /** Code that does not wait meets no latency target at any rate. */
+  private boolean isFatal(Code code) {
+    return FATAL.contains(code)
+        || (code == Code.CODE_DID_NOT_WAIT
+            && criteria.stream().anyMatch(criterion -> criterion.limit().isPresent()));
   }
 
   /** The trial of a rate check is its only evidence, so it must pass beyond chance. */

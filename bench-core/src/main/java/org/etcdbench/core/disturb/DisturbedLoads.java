@@ -178,6 +178,8 @@ final class DisturbedLoads implements AutoCloseable {
     row.iterations.add(iteration);
     row.series.addAll(LoadSeries.of(iteration, loop.recording().intervals()));
     row.findings.addAll(load.findings());
+    // the members' counters also include the audit and the other loads
+    load.missingWait(Optional::empty).ifPresent(row.findings::add);
     row.findings.addAll(row.team.findings());
     session.listener().intervals(load.scenario(), run, iteration, loop.recording().intervals());
   }

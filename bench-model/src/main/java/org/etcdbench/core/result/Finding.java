@@ -171,7 +171,10 @@ public record Finding(Code code, String message) {
     ASSERTION_FAILED(Severity.INVALID),
     /** Gives the first exception that custom code threw in a run, also during warm-up. */
     CODE_THREW(Severity.NOTE),
-    /** Custom code ended without waiting for a response, so it may time only the submission. */
+    /**
+     * Custom code ended without waiting for a response, so it may time only the submission. It
+     * meets no latency target.
+     */
     CODE_DID_NOT_WAIT(Severity.NOTE),
     /** A member was serving a lagging watcher when slow probe reads stopped the load. */
     LAGGING_WATCHER(Severity.NOTE),
@@ -192,7 +195,11 @@ public record Finding(Code code, String message) {
     /** Says how often STM transactions started again after a conflict. */
     STM_RETRIES(Severity.NOTE),
     /** A compaction or stall left a backlog at the end of a window of a load that was served. */
-    PASSING_BACKLOG(Severity.NOTE);
+    PASSING_BACKLOG(Severity.NOTE),
+    /** Custom code did not wait, and the members received a request for half of its calls. */
+    REQUESTS_NOT_AWAITED(Severity.INVALID),
+    /** Custom code did not wait, and the members received no request from it. */
+    CODE_SENT_NOTHING(Severity.NOTE);
 
     private final Severity severity;
 

@@ -44,10 +44,16 @@ public final class FailedCalls {
     return Stream.concat(exception.stream(), notWaiting(trials).stream()).toList();
   }
 
-  /** Returns a sentence for each custom test whose calls ended before their requests did. */
+  /** Returns a sentence for each custom test whose calls did not wait, and that stays valid. */
   private static List<String> notWaiting(List<ScenarioResult> rows) {
     return rows.stream()
-        .flatMap(row -> first(row, Finding.Code.CODE_DID_NOT_WAIT).stream())
+        // the status of a summary already describes these
+        .filter(row -> first(row, Finding.Code.REQUESTS_NOT_AWAITED).isEmpty())
+        .flatMap(
+            row ->
+                first(row, Finding.Code.CODE_DID_NOT_WAIT)
+                    .or(() -> first(row, Finding.Code.CODE_SENT_NOTHING))
+                    .stream())
         .distinct()
         .toList();
   }
@@ -56,6 +62,13 @@ public final class FailedCalls {
   public static Optional<String> assertion(List<BenchResult> results) {
     return Results.rows(results)
         .flatMap(row -> first(row, Finding.Code.ASSERTION_FAILED).stream())
+        .findFirst();
+  }
+
+  /** Says which code is invalid because it did not wait, and how it can. */
+  static Optional<String> notAwaited(List<BenchResult> results) {
+    return Results.rows(results)
+        .flatMap(row -> first(row, Finding.Code.REQUESTS_NOT_AWAITED).stream())
         .findFirst();
   }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.GeneratorPauses;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.Observations;
@@ -24,6 +25,7 @@ import org.etcdbench.report.metric.SideBySide;
 import org.etcdbench.report.summary.Objective.Outcome;
 import org.etcdbench.report.summary.Objective.Verdict;
 import org.etcdbench.report.util.Groups;
+import org.etcdbench.report.util.Results;
 
 /** Checks measured figures against user-defined targets. */
 final class Objectives {
@@ -164,6 +166,11 @@ final class Objectives {
     return slo.figure() != Slo.Figure.QPS && slo.figure() != Slo.Figure.ERRORS;
   }
 
+  /** The latency of calls that did not wait is a lower bound, which can only miss a target. */
+  static boolean omitsResponses(Slo slo, ScenarioResult row) {
+    return isLatency(slo) && Results.has(row.verdict().findings(), Finding.Code.CODE_DID_NOT_WAIT);
+  }
+
   private static Outcome outcome(Slo slo, String value, List<ScenarioResult> rows, RowWords words) {
     Outcome worst = Outcome.of(value, Verdict.UNKNOWN, Double.NaN, "");
     Optional<Outcome> undecided = Optional.empty();
@@ -187,6 +194,11 @@ final class Objectives {
       }
       if (slo.figure() != Slo.Figure.ERRORS && row.throttled()) {
         test += ", throttled";
+      }
+      if (omitsResponses(slo, row) && slo.isMetBy(figure)) {
+        undecided =
+            Optional.of(Outcome.of(value, Verdict.UNKNOWN, figure, test + ", did not wait"));
+        continue;
       }
       // an invalid row can miss a target, but cannot show that it is met
       allKnown &= !Double.isNaN(figure) && row.verdict().valid();

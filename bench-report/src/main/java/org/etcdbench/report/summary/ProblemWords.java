@@ -30,6 +30,7 @@ final class ProblemWords {
       case NO_ANSWER -> "no response";
       case ALARM -> "alarm raised";
       case CODE_BLOCKED -> "asynchronous code blocked";
+      case REQUESTS_NOT_AWAITED -> "calls did not wait";
       case ASSERTION_FAILED -> "an assertion failed";
       default -> code.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     };

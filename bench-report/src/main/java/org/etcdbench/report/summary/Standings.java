@@ -258,6 +258,7 @@ public final class Standings {
       sentences.add(new RateAdvice(last).text());
     }
     blocked(results).ifPresent(sentences::add);
+    FailedCalls.notAwaited(results).ifPresent(sentences::add);
     overhead.ifPresent(sentences::add);
     String omissions = omissions(results);
     if (omissions.isEmpty()) {

@@ -34,11 +34,11 @@ public final class StorageTargets {
   private StorageTargets() {}
 
   static List<Objective.Outcome> of(Slo slo, BenchResult result, List<StorageSize> sizes) {
-    return sizes.stream().map(size -> outcome(slo, size, usable(result, size))).toList();
+    return sizes.stream().map(size -> outcome(slo, size, usable(slo, result, size))).toList();
   }
 
   /** A run that is invalid or lacks an event can miss a target, but cannot show that it is met. */
-  private static boolean usable(BenchResult result, StorageSize size) {
+  private static boolean usable(Slo slo, BenchResult result, StorageSize size) {
     List<DisturbStep> steps =
         result.disturbed().orElseThrow().steps().stream()
             .filter(step -> size.database().equals(step.database()))
@@ -47,7 +47,10 @@ public final class StorageTargets {
         && steps.stream().allMatch(step -> step.failed().isEmpty())
         && result.scenarios().stream()
             .filter(row -> size.database().equals(row.scenario().database()))
-            .allMatch(row -> row.verdict().valid());
+            .allMatch(
+                row ->
+                    row.verdict().valid()
+                        && !(slo.appliesTo(row.scenario()) && Objectives.omitsResponses(slo, row)));
   }
 
   /** The worst phase and operation, each by its median over the runs. */

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.etcdbench.cluster.Allowance;
@@ -387,6 +388,11 @@ public final class ActiveLoad implements AutoCloseable {
     if (driver instanceof CustomDriver custom) {
       custom.passOnFailures();
     }
+  }
+
+  /** See {@link CustomDriver#missingWait}. */
+  public Optional<Finding> missingWait(Supplier<Optional<ReceivedRequests>> received) {
+    return driver instanceof CustomDriver custom ? custom.missingWait(received) : Optional.empty();
   }
 
   public boolean lostWatchers() {

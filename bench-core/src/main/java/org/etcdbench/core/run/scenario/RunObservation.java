@@ -31,6 +31,7 @@ import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.result.derived.CompactionStart;
 import org.etcdbench.core.run.checks.MemberChecks;
 import org.etcdbench.core.run.checks.ServerCounts;
+import org.etcdbench.core.run.guard.GuardMonitor;
 import org.etcdbench.core.run.guard.RunGuards;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
@@ -130,6 +131,22 @@ final class RunObservation implements AutoCloseable {
               : RunObserver.start(targets, tls, cluster.logs(), cluster.processIds(), time);
       hostWatch = cluster.hosts().map(MemberHosts::watch).orElse(null);
     }
+  }
+
+  /**
+   * Returns a counter of custom code's requests. It counts nothing on members that someone else
+   * started, whose other clients can send any number of requests at any time.
+   */
+  ReceivedRequestCounter requestCounter(GuardMonitor monitor) {
+    Optional<Scraper> scraper =
+        scenario.custom() && cluster.startedByTool()
+            ? Optional.of(new Scraper(time, targets, cluster.access().tls().sslContext()))
+            : Optional.empty();
+    return new ReceivedRequestCounter(
+        () -> scraper.filter(Scraper::scrape).map(Scraper::metrics),
+        () -> monitor.probeReads(ReceivedRequestCounter.METHODS),
+        !cluster.managed(),
+        time);
   }
 
   /** Removes and returns the points of the members and the generator so far. */

@@ -195,7 +195,7 @@ final class ScenarioRun {
     findings.addAll(observation.findings(findings));
     listener.observed(scenario, run, series.finish(observation.lastPoints()));
     ClusterSnapshot after = edges.after(iterations.whole(), findings);
-    if (findings.stream().noneMatch(finding -> finding.code() == Code.INTERRUPTED)) {
+    if (!interrupted()) {
       observation.findLostHosts(after);
     } else {
       held.deleteKeysNow();
@@ -309,10 +309,17 @@ final class ScenarioRun {
         cleanUpFirst(held, load, monitor);
       }
       connect(load, leadership, guards);
-      iterateAll(leadership, load, monitor);
+      ReceivedRequestCounter requests = open.requestCounter(monitor);
+      iterateAll(leadership, load, monitor, requests);
       end(open, load, monitor);
+      load.missingWait(() -> interrupted() ? Optional.empty() : requests.await(load.sent()))
+          .ifPresent(findings::add);
       findings.addAll(clusterFindings.silences(monitor.watch(), iterations.whole()));
     }
+  }
+
+  private boolean interrupted() {
+    return findings.stream().anyMatch(finding -> finding.code() == Code.INTERRUPTED);
   }
 
   /** Makes an interrupt end the load and delete its keys, before its measurements are saved. */
@@ -350,13 +357,15 @@ final class ScenarioRun {
   }
 
   /** Iterations that were measured before a failure are kept. */
-  private void iterateAll(Leadership first, ActiveLoad load, GuardMonitor monitor) {
+  private void iterateAll(
+      Leadership first, ActiveLoad load, GuardMonitor monitor, ReceivedRequestCounter requests) {
     Leadership leadership = first;
     IterationSequence steps = new IterationSequence(scenario);
     if (underAutomaticQuota()) {
       steps.skipWarmupOfAtMost(THROTTLED_LEAD_IN);
     }
     try {
+      requests.sampleOthers();
       warmConnections(load);
       load.startWatchers(cluster.control()).ifPresent(iterations::addCreations);
       load.startApiServers(cluster);
@@ -376,6 +385,7 @@ final class ScenarioRun {
           if (underAutomaticQuota()) {
             load.expectThrottling(THROTTLED_LEAD_IN);
           }
+          requests.begin(load.sent());
           observation.begin(sent(load, monitor));
         }
         lockstep.await();

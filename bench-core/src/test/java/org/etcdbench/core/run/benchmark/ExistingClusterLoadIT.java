@@ -117,7 +117,8 @@ class ExistingClusterLoadIT {
                 ExistingSettings.MODERATE_HASH_BYTES,
                 0,
                 VersionPrefix.ANY,
-                null),
+                null,
+                false),
             Access.OPEN,
             new FactsFromMetrics(Access.OPEN, Time.SYSTEM),
             Time.SYSTEM);

@@ -136,7 +136,8 @@ final class OwnMembers implements AutoCloseable {
             ExistingSettings.MODERATE_HASH_BYTES,
             0,
             VersionPrefix.ANY,
-            null),
+            null,
+            false),
         Access.OPEN,
         new FactsFromMetrics(Access.OPEN, Time.SYSTEM),
         Time.SYSTEM);

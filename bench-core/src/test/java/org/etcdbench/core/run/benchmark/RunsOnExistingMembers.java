@@ -62,7 +62,8 @@ abstract class RunsOnExistingMembers {
             ExistingSettings.MODERATE_HASH_BYTES,
             0,
             VersionPrefix.ANY,
-            null),
+            null,
+            false),
         Access.OPEN,
         facts,
         Time.SYSTEM);

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.etcdbench.cluster.Cluster;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.cluster.grpc.Endpoint;
@@ -34,6 +36,11 @@ class CustomStatesTest {
 
     @Override
     public void use(SetUpState state) {}
+
+    @Override
+    public Optional<Finding> missingWait(Supplier<Optional<ReceivedRequests>> received) {
+      return Optional.empty();
+    }
 
     @Override
     public void passOnFailures() {}
