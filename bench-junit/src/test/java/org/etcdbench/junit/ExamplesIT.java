@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @org.etcdbench.junit.EtcdBench(members = 3, failIfInconclusive = false)
 class ExamplesIT {
   private static final Pattern JAVA_BLOCK = Pattern.compile("(?s)```java\\R(.*?)```");
+  private static final Pattern ANNOTATION = Pattern.compile("`(@EtcdBench[^`]*)`");
   private static final Pattern IMPORT = Pattern.compile("(?m)^import [\\w. ]+\\.(\\w+);$");
   private static final Pattern UNQUALIFIED_NAME = Pattern.compile("(?<![\\w.])\\w+");
   private static final Path API = Path.of("../bench-api/src/main/java/org/etcdbench/api");
@@ -135,6 +136,16 @@ class ExamplesIT {
           .isNotEmpty()
           .allSatisfy(block -> assertIsRunAndHasItsImports(block.group(1), sources));
     }
+  }
+
+  /** {@code InlineExamplesTest} of bench-api runs the guide's other inline examples. */
+  @Test
+  void theAnnotationsInTheGuidesTextAreRun() throws IOException {
+    String tests = String.join("", read("src/test/java/org/etcdbench/junit", "*Test.java"));
+
+    assertThat(ANNOTATION.matcher(Files.readString(Path.of("../docs/guides/library.md"))).results())
+        .isNotEmpty()
+        .allSatisfy(annotation -> assertThat(tests).contains(annotation.group(1)));
   }
 
   private static void assertIsRunAndHasItsImports(String example, List<String> sources) {

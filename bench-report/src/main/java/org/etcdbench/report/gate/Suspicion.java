@@ -73,7 +73,9 @@ record Suspicion(double factor, Optional<GatedFigure> figure) {
     }
     double now = speeds.stream().mapToDouble(one -> Math.log(factor(one))).average().orElseThrow();
     double tolerance = speeds.stream().mapToDouble(Candidate::tolerance).average().orElseThrow();
-    double independent = MetricHistory.INDEPENDENT_SHARE * speeds.stream().mapToInt(Candidate::baseRuns).average().orElseThrow();
+    double independent =
+        MetricHistory.INDEPENDENT_SHARE
+            * speeds.stream().mapToInt(Candidate::baseRuns).average().orElseThrow();
     double error = Sample.of(earlier).standardDeviation() * Math.sqrt(1 + 1 / independent);
     double errors =
         new TDistribution(null, earlier.length - 1).inverseCumulativeProbability(1 - ALPHA_OF_MEAN);
