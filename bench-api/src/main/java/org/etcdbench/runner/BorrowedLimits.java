@@ -2,6 +2,8 @@ package org.etcdbench.runner;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import org.etcdbench.cluster.cpu.CoreShortage;
 import org.etcdbench.cluster.cpu.CpuLimits;
 import org.etcdbench.core.result.MemberCpus;
 
@@ -10,6 +12,11 @@ record BorrowedLimits(CpuLimits limits) implements CpuLimits {
   @Override
   public MemberCpus memberCpus() {
     return limits.memberCpus();
+  }
+
+  @Override
+  public Optional<CoreShortage> shortage() {
+    return limits.shortage();
   }
 
   @Override

@@ -16,6 +16,7 @@ import org.etcdbench.cluster.DatabaseImages;
 import org.etcdbench.cluster.NoClusters;
 import org.etcdbench.cluster.binary.EtcdBinary;
 import org.etcdbench.cluster.binary.PlannedBinary;
+import org.etcdbench.cluster.cpu.CoreShortage;
 import org.etcdbench.cluster.cpu.CpuLimits;
 import org.etcdbench.cluster.local.DatabaseBuilder;
 import org.etcdbench.cluster.local.DatabaseCache;
@@ -333,6 +334,7 @@ final class ClusterFactory {
       if (job.sideBySide() || job.plan().machine().cpus() != CpuShare.Rule.SHARED) {
         listener.progress(prepared.memberCpus().sentence());
       }
+      prepared.shortage().map(CoreShortage::sentence).ifPresent(listener::warning);
       limits = prepared;
       return prepared;
     } catch (IllegalArgumentException e) {

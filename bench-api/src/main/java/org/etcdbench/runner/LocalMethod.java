@@ -35,10 +35,16 @@ public record LocalMethod(MemberCpus cpus, PlannedRuns runs) {
     }
     try (CpuLimits limits = CpuLimits.prepare(plan.cpuDemand(), time)) {
       PlannedRuns runs = PlannedRuns.of(plan, limits.memberCpus());
-      boolean possible = !runs.oneCpu() || CpuLimits.oneCpu().isPresent();
+      boolean possible = !runs.oneCpu() || canPin(time);
       return Optional.of(
           new LocalMethod(limits.memberCpus(), possible ? runs : PlannedRuns.only(plan)));
     }
+  }
+
+  private static boolean canPin(Time time) throws InterruptedException {
+    Optional<CpuLimits> oneCpu = CpuLimits.oneCpu(time);
+    oneCpu.ifPresent(CpuLimits::close);
+    return oneCpu.isPresent();
   }
 
   /** How much longer the runs take than by {@link Estimate#ofRuns}, which assumes a quota. */

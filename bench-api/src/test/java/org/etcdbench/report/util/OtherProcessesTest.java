@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.ProfileException;
 import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.GeneratorResult;
+import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.MemberMetrics;
@@ -18,6 +21,8 @@ import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.ResultParts;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.testing.RecordBuilder;
@@ -26,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** An existing cluster, measured from a machine with 2 CPUs. */
+/** Pinned members, and an existing cluster that is measured from a machine with 2 CPUs. */
 class OtherProcessesTest {
 
   /** The generator's and the member's use are in percent of one CPU. */
@@ -83,6 +88,40 @@ class OtherProcessesTest {
     assertThat(Summary.of(measured(50, 80, 10, 150.0, false)).warnings())
         .containsExactly(
             "The generator's machine was busy: other processes used 75% of its CPUs, which can raise the measured latencies; run again when the machine is idle.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"60, 2, ", "3, 45, 45"})
+  void judgesPinnedMembersByTheirOwnCores(
+      double machinePct, double coresPct, @Nullable Double notablePct) {
+    BenchResult result = new ResultSamples().build();
+    ScenarioResult pinned =
+        withIndicators(
+            Map.of(Indicator.OTHERS_BUSY_PCT, machinePct, Indicator.OTHERS_ON_CORES_PCT, coresPct));
+
+    assertThat(OtherProcesses.notablePct(result, pinned).orElse(null)).isEqualTo(notablePct);
+    assertThat(OtherProcesses.clause(Stream.of(pinned)).isPresent()).isEqualTo(notablePct != null);
+  }
+
+  @Test
+  void comparesWithAnOlderResultByTheWholeMachine() {
+    ScenarioResult older = withIndicators(Map.of(Indicator.OTHERS_BUSY_PCT, 5.0));
+    ScenarioResult pinned =
+        withIndicators(Map.of(Indicator.OTHERS_BUSY_PCT, 5.0, Indicator.OTHERS_ON_CORES_PCT, 1.0));
+
+    assertThat(OtherProcesses.indicator(Stream.of(older, pinned)))
+        .isEqualTo(Indicator.OTHERS_BUSY_PCT);
+  }
+
+  private static ScenarioResult withIndicators(Map<Indicator, Double> indicators) {
+    Scenario test = ResultSamples.put(3);
+    return new ScenarioResult(
+        test,
+        List.of(new ResultSamples().run(test, 1, 2, 0)),
+        new Verdict(List.of()),
+        ResultParts.cause(Cause.Kind.NONE, List.of(), "none", "", indicators),
+        null,
+        null);
   }
 
   @ParameterizedTest(name = "{0}")

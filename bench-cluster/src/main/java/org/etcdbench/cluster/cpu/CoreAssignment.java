@@ -1,67 +1,83 @@
 package org.etcdbench.cluster.cpu;
 
+import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
  * The CPUs of members with dedicated cores, and those of the generator.
  *
  * @param members the CPUs of each member slot
- * @param generator the CPUs that are on no member's core
- * @param generatorCores the number of whole cores among them
+ * @param rest the CPUs that are on no member's core
+ * @param spare the whole cores among them that this job has not claimed
  */
-record CoreAssignment(List<List<Integer>> members, List<Integer> generator, int generatorCores) {
+record CoreAssignment(
+    List<List<Integer>> members,
+    List<Integer> rest,
+    List<List<Integer>> spare,
+    ClaimedCores claimed) {
 
   /**
-   * Gives members the last cores, and the generator the first, which handle interrupts.
+   * Claims exclusive cores for each member, and at least one for the generator.
    *
    * @throws IOException if there are too few cores, or they are unequal
    */
-  static CoreAssignment of(CpuList cpus, Share share) throws IOException {
+  static CoreAssignment of(CpuList cpus, Share share, ClaimedCores.Source source)
+      throws IOException, InterruptedException {
     int each = (int) share.cpus();
     if (each != share.cpus()) {
       throw new IOException("CPU affinity cannot assign a fraction of a CPU");
     }
     List<List<Integer>> cores = cpus.cores();
-    List<List<Integer>> members = split(cores, each, share.largest());
-
-    // the unused thread of a member's core stays idle
-    List<List<Integer>> taken =
-        cores.stream()
-            .filter(core -> members.stream().anyMatch(member -> member.contains(core.get(0))))
-            .toList();
-    List<Integer> rest = new ArrayList<>(cpus.allowed("self"));
-    taken.forEach(rest::removeAll);
-    return new CoreAssignment(members, List.copyOf(rest), cores.size() - taken.size());
-  }
-
-  /** Assigns exclusive cores to each member, leaving at least one for the generator. */
-  static List<List<Integer>> split(List<List<Integer>> cores, int each, int members)
-      throws IOException {
-    int threads = cores.isEmpty() ? 1 : cores.get(0).size();
-    int coresEach = (each + threads - 1) / threads;
-    if (cores.size() < coresEach * members + 1) {
+    int coresEach = roundedUp(each, cores.isEmpty() ? 1 : cores.get(0).size());
+    int forMembers = coresEach * share.largest();
+    if (cores.size() <= forMembers) {
       throw new IOException(
-          "too few cores for " + members + " members with " + each + " dedicated CPUs each");
+          "too few cores for "
+              + share.largest()
+              + " members with "
+              + each
+              + " dedicated CPUs each");
     }
-    List<List<Integer>> split = new ArrayList<>();
-    int next = cores.size() - coresEach * members;
-    for (int member = 0; member < members; member++) {
-      split.add(
-          cores.subList(next, next + coresEach).stream()
-              .flatMap(List::stream)
-              .limit(each)
-              .sorted()
-              .toList());
-      next += coresEach;
-    }
-    return split;
+    List<Integer> rest = new ArrayList<>(cpus.allowed("self"));
+    ClaimedCores claimed =
+        source.take(
+            cores,
+            forMembers,
+            roundedUp(forMembers, ShareOfMachine.MEMBER_CORES_PER_GENERATOR_CORE));
+    List<List<Integer>> taken = claimed.choice().inSlotOrder();
+    // the unused thread of a member's core stays idle
+    taken.forEach(rest::removeAll);
+    List<List<Integer>> spare = new ArrayList<>(cores);
+    spare.removeAll(taken);
+    claimed.choice().generator().forEach(core -> spare.remove(core.threads()));
+    List<List<Integer>> members =
+        Lists.partition(taken, coresEach).stream()
+            .map(own -> own.stream().flatMap(List::stream).limit(each).sorted().toList())
+            .toList();
+    return new CoreAssignment(members, List.copyOf(rest), List.copyOf(spare), claimed);
   }
 
-  /** The CPU for runs with all members on one CPU: the last one that belongs to a member. */
+  private static int roundedUp(int dividend, int divisor) {
+    return (dividend + divisor - 1) / divisor;
+  }
+
+  /** The CPUs that the generator may use now: its own, and those that no job has claimed. */
+  List<Integer> generator() throws InterruptedException {
+    List<Integer> ofOthers = claimed.claimedAmong(spare);
+    return rest.stream().filter(cpu -> !ofOthers.contains(cpu)).toList();
+  }
+
+  /** The whole cores that members leave. Other jobs do not change this, nor the event loops. */
+  int generatorCores() {
+    return spare.size() + claimed.choice().generator().size();
+  }
+
+  /** The CPU for runs with all members on one CPU: the last that a member has on the best core. */
   int commonCpu() {
-    List<Integer> last = members.get(members.size() - 1);
-    return last.get(last.size() - 1);
+    List<Integer> best = claimed.choice().members().get(0).threads();
+    return Collections.max(members.stream().flatMap(List::stream).filter(best::contains).toList());
   }
 }

@@ -30,7 +30,7 @@ record CpuLimiterSelector(Mechanism pinning, List<Mechanism> quotas) {
   static CpuLimiterSelector here(Time time) {
     CpuQuotas machine = CpuQuotas.here();
     return new CpuLimiterSelector(
-        share -> DedicatedCpus.open(CpuList.HERE, share),
+        share -> DedicatedCpus.open(CpuList.HERE, share, time),
         List.of(
             share -> UserSystemd.open(machine, share),
             share -> ControlGroups.open(machine, share, time)));

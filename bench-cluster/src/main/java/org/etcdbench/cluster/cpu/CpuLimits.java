@@ -19,6 +19,11 @@ public interface CpuLimits extends AutoCloseable {
   /** Describes each member's CPU share and how it is enforced. */
   MemberCpus memberCpus();
 
+  /** Present if members are pinned, and too few cores were idle. */
+  default Optional<CoreShortage> shortage() {
+    return Optional.empty();
+  }
+
   /**
    * Wraps a member's command to run within its CPU share.
    *
@@ -46,20 +51,21 @@ public interface CpuLimits extends AutoCloseable {
   /**
    * Runs all members on the same CPU; empty if this machine cannot pin processes. While members
    * have dedicated cores, it is one of those, so their clusters must not run at the same time.
+   * Otherwise it is an idle one, which stays claimed until the limits are closed.
    */
-  static Optional<CpuLimits> oneCpu() throws InterruptedException {
+  static Optional<CpuLimits> oneCpu(Time time) throws InterruptedException {
     OptionalInt ofMember = DedicatedCpus.commonCpu();
     CommonCpu cpu =
         ofMember.isPresent()
             ? CommonCpu.open(CpuList.HERE, ofMember.getAsInt())
-            : CommonCpu.open(CpuList.HERE);
+            : CommonCpu.open(CpuList.HERE, time);
     return cpu.prefix().isEmpty() ? Optional.empty() : Optional.of(cpu);
   }
 
   /** Selects a limiting mechanism for a whole plan's demand. */
   static CpuLimits prepare(CpuDemand demand, Time time) throws InterruptedException {
     if (demand.pairing() == Pairing.SIDE_BY_SIDE) {
-      return CommonCpu.open(CpuList.HERE);
+      return CommonCpu.open(CpuList.HERE, time);
     }
     return demand.asked() == CpuShare.Rule.SHARED
         ? NONE

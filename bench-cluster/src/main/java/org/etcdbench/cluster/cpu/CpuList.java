@@ -5,9 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,12 +40,7 @@ public final class CpuList {
   /** The threads that this process may run on now, and the cores that they belong to. */
   Optional<CpuTopology> topology() {
     try {
-      List<Integer> allowed = allowed("self");
-      Set<List<Integer>> cores = new HashSet<>();
-      for (int cpu : allowed) {
-        cores.add(threadsOfCore(cpu));
-      }
-      return Optional.of(new CpuTopology(cores.size(), allowed.size()));
+      return Optional.of(new CpuTopology(reachableCores().size(), allowed("self").size()));
     } catch (IOException e) {
       return Optional.empty();
     }
@@ -63,9 +57,13 @@ public final class CpuList {
     throw new IOException("no line " + ALLOWED + " in " + status);
   }
 
-  /** The highest CPU that this process may run on. */
-  int last() throws IOException {
-    return Collections.max(allowed("self"));
+  /** The threads of each core on which this process may run, even if not on all of them. */
+  List<List<Integer>> reachableCores() throws IOException {
+    Set<List<Integer>> cores = new LinkedHashSet<>();
+    for (int cpu : allowed("self")) {
+      cores.add(threadsOfCore(cpu));
+    }
+    return List.copyOf(cores);
   }
 
   /**
@@ -90,7 +88,7 @@ public final class CpuList {
     return List.copyOf(capacities.keySet());
   }
 
-  private List<Integer> threadsOfCore(int cpu) throws IOException {
+  List<Integer> threadsOfCore(int cpu) throws IOException {
     Path siblings = ofCpu(cpu).resolve("topology/thread_siblings_list");
     return Files.exists(siblings) ? parse(text(siblings)) : List.of(cpu);
   }

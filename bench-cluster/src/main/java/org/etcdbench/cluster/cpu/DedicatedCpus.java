@@ -3,12 +3,12 @@ package org.etcdbench.cluster.cpu;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.etcdbench.core.result.MemberCpus;
-import org.etcdbench.core.util.GeneratorCpus;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.etcdbench.core.time.Time;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Pins each member to cores that neither the generator nor another member of its cluster uses.
@@ -16,51 +16,40 @@ import org.slf4j.LoggerFactory;
  * under load at a time.
  */
 final class DedicatedCpus implements CpuLimits {
-  private static final Logger log = LoggerFactory.getLogger(DedicatedCpus.class);
   private static final String TASKSET = "taskset";
-
-  /** taskset fails if a thread exits while it iterates over the threads. */
-  private static final int MAX_TRIES = 3;
 
   /** Static, like the affinity of this process, which only one instance may narrow. */
   private static volatile OptionalInt commonCpu = OptionalInt.empty();
 
   private final Share share;
   private final CoreAssignment cores;
-  private final List<Integer> before;
-  private final AtomicBoolean closed = new AtomicBoolean();
+  private final AtomicReference<@Nullable GeneratorAffinity> generator = new AtomicReference<>();
 
-  private DedicatedCpus(CpuList cpus, Share share) throws IOException {
-
+  private DedicatedCpus(Share share, CoreAssignment cores) {
     this.share = share;
-    this.cores = CoreAssignment.of(cpus, share);
-    this.before = cpus.allowed("self");
+    this.cores = cores;
   }
 
   /**
-   * Pins the generator to the cores that members do not get.
+   * Claims idle cores for the members, and pins the generator to others.
    *
    * @throws IOException if there are too few cores or pinning fails
    */
-  static DedicatedCpus open(CpuList cpus, Share share) throws IOException, InterruptedException {
-    DedicatedCpus own = new DedicatedCpus(cpus, share);
-    CpuLimitProbe.require(
-        own,
-        process -> allowed(cpus, process).equals(own.cores.members().get(0)),
-        "CPU affinity by " + TASKSET);
-    if (!GeneratorCpus.pin(own.cores.generatorCores())) {
-      throw new IOException("another benchmark in this process has dedicated CPUs");
-    }
-    boolean moved = false;
+  static DedicatedCpus open(CpuList cpus, Share share, Time time)
+      throws IOException, InterruptedException {
+    DedicatedCpus own =
+        new DedicatedCpus(share, CoreAssignment.of(cpus, share, ClaimedCores.Source.here(time)));
     try {
-      pinThisProcess(own.cores.generator());
-      moved = true;
+      CpuLimitProbe.require(
+          own,
+          process -> allowed(cpus, process).equals(own.cores.members().get(0)),
+          "CPU affinity by " + TASKSET);
+      own.generator.set(GeneratorAffinity.narrow(cpus, own.cores));
       commonCpu = OptionalInt.of(own.cores.commonCpu());
       return own;
-    } finally {
-      if (!moved) {
-        own.close();
-      }
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      own.close();
+      throw e;
     }
   }
 
@@ -77,23 +66,14 @@ final class DedicatedCpus implements CpuLimits {
     }
   }
 
-  private static void pinThisProcess(List<Integer> cpus) throws IOException {
-    String self = Long.toString(ProcessHandle.current().pid());
-    for (int tries = 1; ; tries++) {
-      try {
-        Commands.run(List.of(TASKSET, "-a", "-p", "-c", CpuList.format(cpus), self));
-        return;
-      } catch (IOException e) {
-        if (tries == MAX_TRIES) {
-          throw new IOException("cannot change the generator's CPU affinity: " + e.getMessage(), e);
-        }
-      }
-    }
+  @Override
+  public MemberCpus memberCpus() {
+    return share.by(cores.claimed().describe("pinned by CPU affinity"));
   }
 
   @Override
-  public MemberCpus memberCpus() {
-    return share.by("pinned by CPU affinity");
+  public Optional<CoreShortage> shortage() {
+    return cores.claimed().shortage();
   }
 
   @Override
@@ -119,15 +99,11 @@ final class DedicatedCpus implements CpuLimits {
 
   @Override
   public void close() {
-    if (closed.getAndSet(true)) {
-      return;
+    GeneratorAffinity pinned = generator.getAndSet(null);
+    if (pinned != null) {
+      commonCpu = OptionalInt.empty();
+      pinned.close();
     }
-    commonCpu = OptionalInt.empty();
-    try {
-      pinThisProcess(before);
-      GeneratorCpus.unpin();
-    } catch (IOException e) {
-      log.warn("the generator remains pinned: {}", e.getMessage());
-    }
+    cores.claimed().close();
   }
 }

@@ -34,7 +34,7 @@ record ShareOfMachine(double usable, CpuTopology topology) {
    * The generator needs one core for every four that members have: a serializable read costs a
    * member about 135 us of CPU time, and the generator about 33 us.
    */
-  private static final int MEMBER_CORES_PER_GENERATOR_CORE = 4;
+  static final int MEMBER_CORES_PER_GENERATOR_CORE = 4;
 
   /**
    * The largest equal share, which is a medium machine in etcd's hardware recommendations. With

@@ -40,6 +40,7 @@ public final class LocalClusters implements ClusterProvider {
   private final WorkDirectory work;
   private final LocalAccess access;
   private final ClusterStarter starter;
+  private @Nullable CpuLimits oneCpu;
   private @Nullable Boolean oneCpuWithoutSyncs;
 
   private LocalClusters(
@@ -195,12 +196,26 @@ public final class LocalClusters implements ClusterProvider {
    */
   @Override
   public Optional<ClusterProvider> onOneCpu() throws InterruptedException {
-    Optional<CpuLimits> cpu = CpuLimits.oneCpu();
+    Optional<CpuLimits> cpu = oneCpu();
     if (cpu.isEmpty()) {
       return Optional.empty();
     }
     LocalSettings own = decideToSkipSyncs() ? settings.withoutSyncs() : settings;
     return Optional.of(new LocalClusters(own, work, access, starter.with(cpu.get()).with(own)));
+  }
+
+  /** Chosen once, so that all repetitions use the same CPU. */
+  private synchronized Optional<CpuLimits> oneCpu() throws InterruptedException {
+    if (oneCpu == null) {
+      oneCpu = CpuLimits.oneCpu(starter.time()).orElse(null);
+    }
+    return Optional.ofNullable(oneCpu);
+  }
+
+  private synchronized void releaseOneCpu() {
+    if (oneCpu != null) {
+      oneCpu.close();
+    }
   }
 
   /** Decided once, so that all repetitions use the same method. */
@@ -253,6 +268,7 @@ public final class LocalClusters implements ClusterProvider {
     if (relay != null) {
       relay.close();
     }
+    releaseOneCpu();
     starter.limits().close();
     work.close();
   }

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.etcdbench.core.result.CpuTopology;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,24 +47,5 @@ class CpuListTest {
 
     assertThatThrownBy(() -> new CpuList(root).cores())
         .hasMessageContaining("more than one type of CPU");
-  }
-
-  @Test
-  void givesMembersTheLastCoresAndTheGeneratorTheFirst() throws IOException {
-    List<List<Integer>> cores = IntStream.range(0, 4).mapToObj(i -> List.of(i, i + 4)).toList();
-
-    assertThat(CoreAssignment.split(cores, 2, 3))
-        .containsExactly(List.of(1, 5), List.of(2, 6), List.of(3, 7));
-    assertThatThrownBy(() -> CoreAssignment.split(cores, 2, 4))
-        .hasMessage("too few cores for 4 members with 2 dedicated CPUs each");
-  }
-
-  @Test
-  void givesAnOddShareWholeCoresAndLeavesTheSpareThreadIdle() throws IOException {
-    List<List<Integer>> cores = IntStream.range(0, 5).mapToObj(i -> List.of(i, i + 5)).toList();
-
-    assertThat(CoreAssignment.split(cores, 1, 2)).containsExactly(List.of(3), List.of(4));
-    assertThat(CoreAssignment.split(cores, 3, 2))
-        .containsExactly(List.of(1, 2, 6), List.of(3, 4, 8));
   }
 }

@@ -3,6 +3,7 @@ package org.etcdbench.cluster.cpu;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -13,6 +14,7 @@ import org.etcdbench.core.scenario.CpuDemand;
 public final class SimulatedMachine {
 
   private final CpuList cpus;
+  private final ClaimedCores.Source source;
   private final int usableCpus;
   private final boolean allowsQuota;
   private Optional<CoreAssignment> assigned = Optional.empty();
@@ -37,6 +39,7 @@ public final class SimulatedMachine {
     }
     write(root.resolve("proc/self/status"), "Cpus_allowed_list:\t0-" + (first - 1));
     this.cpus = new CpuList(root);
+    this.source = new FakeProc(root, first).source();
     this.usableCpus = usableCpus;
     this.allowsQuota = allowsQuota;
   }
@@ -51,7 +54,7 @@ public final class SimulatedMachine {
     CpuLimiterSelector selector =
         new CpuLimiterSelector(
             share -> {
-              assigned = Optional.of(CoreAssignment.of(cpus, share));
+              assigned = Optional.of(CoreAssignment.of(cpus, share, source));
               return described(share);
             },
             List.of(
@@ -68,7 +71,7 @@ public final class SimulatedMachine {
 
   /** Limits that leave every command as it is. */
   private static CpuLimits described(Share share) {
-    return new CommonCpu(List.of(), share.by("simulated"));
+    return new CommonCpu(List.of(), share.by("simulated"), Optional.empty());
   }
 
   /** The CPUs of each member; empty if members are not pinned. */
@@ -77,7 +80,7 @@ public final class SimulatedMachine {
   }
 
   /** The CPUs that the generator may use. */
-  public List<Integer> generatorCpus() throws IOException {
+  public List<Integer> generatorCpus() throws IOException, InterruptedException {
     return assigned.isPresent() ? assigned.get().generator() : cpus.allowed("self");
   }
 
@@ -87,7 +90,12 @@ public final class SimulatedMachine {
   }
 
   /** The CPU of the extra runs. */
-  public int commonCpu() throws IOException {
-    return assigned.isPresent() ? assigned.get().commonCpu() : cpus.last();
+  public int commonCpu() throws IOException, InterruptedException {
+    if (assigned.isPresent()) {
+      return assigned.get().commonCpu();
+    }
+    try (ClaimedCores claimed = source.take(cpus.reachableCores(), 1, 0)) {
+      return Collections.max(claimed.choice().members().get(0).threads());
+    }
   }
 }

@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.etcdbench.cluster.cpu.CpuQuotas;
+import org.etcdbench.cluster.cpu.OthersOnCores;
 import org.etcdbench.cluster.metrics.MetricsTarget;
 import org.etcdbench.cluster.metrics.SamplingPeriod;
 import org.etcdbench.cluster.metrics.Scraper;
@@ -62,6 +63,7 @@ public final class RunObserver implements AutoCloseable {
   private final ThrottlingWatch throttling;
   private final CpuWaits waits;
   private final ProcessUse use;
+  private final OthersOnCores others;
   private final Queue<SeriesPoint> generator = new ConcurrentLinkedQueue<>();
   private final Thread thread;
   private final long startedNs;
@@ -80,6 +82,7 @@ public final class RunObserver implements AutoCloseable {
     this.scraper = new Scraper(time, targets, tls);
     this.wholeAtStart = scrapes && scraper.scrape();
     this.logs = LogWatch.start(logs);
+    this.others = OthersOnCores.start(processes);
     this.gc = GcWatch.start();
     this.pauses = PauseMeter.start(time);
     this.probe = GeneratorProbe.start(time);
@@ -172,6 +175,7 @@ public final class RunObserver implements AutoCloseable {
     long elapsedNs = Math.max(1, time.nanoTime() - startedNs);
     MachineUse used = machineUse();
     use.end();
+    Map<String, Double> othersPct = others.pctByMember();
     List<CpuThrottling> throttled = throttling.read();
     Map<String, Double> waited = new HashMap<>();
     scraper
@@ -187,7 +191,8 @@ public final class RunObserver implements AutoCloseable {
     return new Observed(
         scraper.metrics().stream()
             .map(member -> limited(member, throttled))
-            .map(member -> waited(member, waited))
+            .map(member -> withGauge(member, MemberMetrics.CPU_WAITED, waited))
+            .map(member -> withGauge(member, MemberMetrics.OTHERS_ON_CORES, othersPct))
             .map(scrapes ? use::addTo : use::addUncheckedTo)
             .toList(),
         logs.read(),
@@ -212,9 +217,10 @@ public final class RunObserver implements AutoCloseable {
         .orElse(limited);
   }
 
-  private static MemberMetrics waited(MemberMetrics member, Map<String, Double> waited) {
-    Double pct = waited.get(member.member());
-    return pct == null ? member : member.with(MemberMetrics.CPU_WAITED, constant(pct));
+  private static MemberMetrics withGauge(
+      MemberMetrics member, String name, Map<String, Double> pctByMember) {
+    Double pct = pctByMember.get(member.member());
+    return pct == null ? member : member.with(name, constant(pct));
   }
 
   /**

@@ -126,7 +126,7 @@ class CpuLimitsIT {
     try (CpuLimits limits = CpuLimits.prepare(CpuDemand.of(new CpuShare.Cpus(1), 1), Time.SYSTEM)) {
       Assumptions.assumeTrue(limits instanceof DedicatedCpus, "too few cores to dedicate one");
 
-      assertThat(cpusOfAMember(CpuLimits.oneCpu().orElseThrow()))
+      assertThat(cpusOfAMember(CpuLimits.oneCpu(Time.SYSTEM).orElseThrow()))
           .isEqualTo(cpusOfAMember(limits))
           .doesNotContainAnyElementsOf(CpuList.HERE.allowed("self"));
     }

@@ -98,7 +98,7 @@ final class KernelChecks {
         expect("CPUs of a member", cpus(member.pid()), List.of(6 + 2 * slot, 7 + 2 * slot));
         member.destroyForcibly().waitFor();
       }
-      Process common = Sleeper.start(CpuLimits.oneCpu().orElseThrow(), "b", 0);
+      Process common = Sleeper.start(CpuLimits.oneCpu(Time.SYSTEM).orElseThrow(), "b", 0);
       expect("CPU of the extra runs", cpus(common.pid()), List.of(15));
       common.destroyForcibly().waitFor();
       expect("CPUs of the generator", CpuList.HERE.allowed("self"), List.of(0, 1, 2, 3, 4, 5));
@@ -187,7 +187,7 @@ final class KernelChecks {
             + Files.readString(group.get().resolve("cpu.max.burst")).strip();
   }
 
-  private static void expect(String what, Object actual, Object expected) {
+  static void expect(String what, Object actual, Object expected) {
     if (!actual.equals(expected)) {
       throw new AssertionError(what + ": expected " + expected + ", got " + actual);
     }

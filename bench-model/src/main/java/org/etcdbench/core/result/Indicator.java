@@ -11,6 +11,8 @@ public enum Indicator {
   MACHINE_STOLEN_PCT,
   /** CPU usage of unrelated processes, in percent of all CPUs. Only if all members are local. */
   OTHERS_BUSY_PCT,
+  /** The highest use of a pinned member's cores by unrelated processes, in percent of those. */
+  OTHERS_ON_CORES_PCT,
   /** CPU of the generator's process, in percent of one CPU. */
   GENERATOR_CPU_PCT,
   /** CPU of the leader's process, in percent of one CPU. */

@@ -55,6 +55,12 @@ public record MemberMetrics(
    */
   public static final String CPU_WAITED = "scheduler_cpu_waited_pct";
 
+  /**
+   * Gauge of the use of a pinned member's cores by processes that are not part of the benchmark, in
+   * percent of all their threads.
+   */
+  public static final String OTHERS_ON_CORES = "scheduler_others_on_cores_pct";
+
   /** Counter of a local member's CPU time, which the kernel reports more precisely than etcd. */
   public static final String CPU_RAN = "scheduler_cpu_seconds_total";
 

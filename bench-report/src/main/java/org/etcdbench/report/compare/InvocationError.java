@@ -15,6 +15,7 @@ import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.LogEstimate;
 import org.etcdbench.report.stats.RatioEstimate;
+import org.etcdbench.report.util.OtherProcesses;
 import org.etcdbench.report.util.Results;
 
 /**
@@ -76,10 +77,11 @@ public final class InvocationError {
 
   /** Busy members are as fast as the share of the CPUs that other processes leave them. */
   private static double otherProcessesLogError(ScenarioResult base, ScenarioResult other) {
+    Indicator others = OtherProcesses.indicator(Stream.of(base, other));
     double[] busyPct =
         Stream.of(base, other)
             .flatMap(row -> row.foundCause().stream())
-            .flatMap(cause -> Stream.ofNullable(cause.indicators().get(Indicator.OTHERS_BUSY_PCT)))
+            .flatMap(cause -> Stream.ofNullable(cause.indicators().get(others)))
             .mapToDouble(pct -> pct)
             .sorted()
             .toArray();

@@ -42,9 +42,29 @@ public final class OtherProcesses {
 
   /** Their highest use during these tests, without a final period; empty if it was negligible. */
   public static Optional<String> clause(Stream<ScenarioResult> rows) {
-    return rows.flatMap(row -> notableBesideMembersPct(row).stream())
-        .max(Comparator.naturalOrder())
-        .map(pct -> "Other processes used up to " + Math.round(pct) + "% of the CPU");
+    return rows.filter(row -> notableBesideMembersPct(row).isPresent())
+        .max(Comparator.comparing(row -> besideMembersPct(row).orElseThrow()))
+        .map(
+            row ->
+                "Other processes used up to "
+                    + Math.round(besideMembersPct(row).orElseThrow())
+                    + (isPinned(row) ? "% of a member's cores" : "% of the CPU"));
+  }
+
+  /**
+   * The figure by which to judge or compare these tests: the use of the members' own cores if all
+   * tests have it, and otherwise that of the whole machine.
+   */
+  public static Indicator indicator(Stream<ScenarioResult> rows) {
+    return rows.allMatch(OtherProcesses::isPinned)
+        ? Indicator.OTHERS_ON_CORES_PCT
+        : Indicator.OTHERS_BUSY_PCT;
+  }
+
+  private static boolean isPinned(ScenarioResult row) {
+    return row.foundCause()
+        .filter(cause -> cause.indicator(Indicator.OTHERS_ON_CORES_PCT).isPresent())
+        .isPresent();
   }
 
   /** A sentence on a machine that was busy during the selected tests; empty if it was not. */
@@ -89,7 +109,7 @@ public final class OtherProcesses {
 
   /** Known only if all members are monitored, and run on the generator's machine. */
   private static Optional<Double> besideMembersPct(ScenarioResult row) {
-    return row.foundCause().map(cause -> cause.indicators().get(Indicator.OTHERS_BUSY_PCT));
+    return row.foundCause().map(cause -> cause.indicators().get(indicator(Stream.of(row))));
   }
 
   private static Optional<String> generatorClause(List<ScenarioResult> rows) {

@@ -51,8 +51,9 @@ final class Execution {
     this.session = benchmark.session();
     this.listener = session.listener();
     this.replacements = benchmark.replacements();
-    Optional<ClusterProvider> oneCpu = PlannedRuns.oneCpuClusters(plan, session);
-    this.planned = alone ? PlannedRuns.of(plan, session, oneCpu) : PlannedRuns.only(plan);
+    Optional<ClusterProvider> oneCpu =
+        alone ? PlannedRuns.oneCpuClusters(plan, session) : Optional.empty();
+    this.planned = PlannedRuns.of(plan, session, oneCpu);
     this.pool = new ClusterPool(session, oneCpu, plan.freshMembers());
     Integer only = benchmark.repetition();
     this.recorder = new RunRecorder(benchmark, pool, only != null && planned.tests(only).isEmpty());

@@ -147,6 +147,16 @@ class CausesTest {
   }
 
   @Test
+  void reportsTheBusiestCoresOfPinnedMembersOnlyIfAllAreKnown() {
+    ObservationsBuilder two =
+        ObservationsBuilder.members(3).othersOnCores(1, 0).othersOnCores(2, 40);
+
+    assertThat(cause(PUT, two).indicator(Indicator.OTHERS_ON_CORES_PCT)).isEmpty();
+    assertThat(cause(PUT, two.othersOnCores(3, 2)).indicator(Indicator.OTHERS_ON_CORES_PCT))
+        .hasValue(40);
+  }
+
+  @Test
   void saysThatOthersTookTheCpus() {
     Cause cause = onABusyMachine(3, ClusterSnapshot.NONE);
 

@@ -104,6 +104,14 @@ final class ObservationsBuilder {
     return this;
   }
 
+  /** Sets the use of a pinned member's cores by other processes, which is not scraped either. */
+  ObservationsBuilder othersOnCores(int member, double pct) {
+    members
+        .get(member - 1)
+        .put(MemberMetrics.OTHERS_ON_CORES, new MetricReading.Gauge(pct, pct, pct, pct, pct));
+    return this;
+  }
+
   /** Adds a metric, after checking that the scraper would keep it. */
   private ObservationsBuilder put(int member, String key, MetricReading reading) {
     assertThat(KeptMetrics.keeps(key)).as(key).isTrue();

@@ -108,6 +108,7 @@ final class RunIndicators {
     most(Indicator.COMMIT_P99_MS, members.stream().map(m -> p99Ms(m, EtcdMetric.BACKEND_COMMIT)));
     most(Indicator.APPLY_BUSY_PCT, members.stream().map(m -> busyPct(m, EtcdMetric.APPLY)));
     others(run, observed, members);
+    othersOnCores(observed.members());
     most(
         Indicator.PROPOSALS_UNAPPLIED,
         members.stream().map(member -> gaugeMax(member, EtcdMetric.UNAPPLIED.id())));
@@ -156,6 +157,15 @@ final class RunIndicators {
     found.put(
         Indicator.OTHERS_BUSY_PCT,
         Math.max(0, machine.get().busyPct() - otherRunsPct - ownPct / machine.get().cpus()));
+  }
+
+  /** One slow member can slow the cluster, so an average over members would hide it. */
+  private void othersOnCores(List<MemberMetrics> members) {
+    List<OptionalDouble> pcts =
+        members.stream().map(member -> gaugeMax(member, MemberMetrics.OTHERS_ON_CORES)).toList();
+    if (pcts.stream().allMatch(OptionalDouble::isPresent)) {
+      most(Indicator.OTHERS_ON_CORES_PCT, pcts.stream());
+    }
   }
 
   /** Whether every member, including any without an endpoint, is local and monitored. */
