@@ -30,6 +30,7 @@ import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.metric.WalCounter;
 import org.etcdbench.report.stats.LogEstimate;
 import org.etcdbench.report.util.Groups;
+import org.etcdbench.report.util.OtherProcesses;
 import org.etcdbench.report.util.Texts;
 
 /**
@@ -135,8 +136,9 @@ record Explainer(
     List<GatedFigure> failed = worse.stream().filter(Explainer::failed).toList();
     List<Change> changes = changes(failed.stream().map(Explainer::metric).toList());
     List<GatedFigure> explained = failed.isEmpty() ? worse : failed;
+    Indicator others = OtherProcesses.indicator(Stream.concat(baselines.stream(), Stream.of(now)));
     Optional<Change> machine =
-        machine("CPU use of other processes", Indicator.OTHERS_BUSY_PCT)
+        machine("CPU use of other processes", others)
             .or(() -> machine("CPU steal time", Indicator.MACHINE_STOLEN_PCT))
             .filter(
                 any ->
