@@ -46,7 +46,7 @@ enum KnownRegression {
     };
   }
 
-  /** What an affected release does, as the predicate of a sentence. */
+  /** The fault of an affected release, as the predicate of a sentence. */
   String effect() {
     return effect;
   }

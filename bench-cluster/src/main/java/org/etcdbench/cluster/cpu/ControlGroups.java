@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.etcdbench.cluster.cpu.Cgroups.Place;
@@ -84,6 +85,11 @@ final class ControlGroups implements CpuLimits {
   @Override
   public MemberCpus memberCpus() {
     return share.by("limited to " + share.text() + " by a control group");
+  }
+
+  @Override
+  public Optional<CoreShortage> shortage() {
+    return Optional.empty();
   }
 
   @Override

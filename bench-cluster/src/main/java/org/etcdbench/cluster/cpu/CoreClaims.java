@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The cores that the etcd-bench jobs of all users have claimed. A claim is a shared lock on one
  * byte of an empty file, so the kernel drops it when its process ends. The file is never read or
- * written, and nobody can block a job or change its method through it. Thread-safe.
+ * written, so it cannot be used to block a job or change its method. Thread-safe.
  *
  * <p>Closing any descriptor of a file drops all of the process's locks on it, so a process must
  * have only one instance for a file.
@@ -47,7 +47,7 @@ final class CoreClaims {
   /** A turn takes milliseconds, unless its process was stopped. */
   private static final Duration TURN_LIMIT = Duration.ofSeconds(2);
 
-  /** What a core is claimed for, from the best to share to the worst. */
+  /** The purpose of a claim, from the best to share to the worst. */
   enum Use {
     NONE,
     GENERATOR,

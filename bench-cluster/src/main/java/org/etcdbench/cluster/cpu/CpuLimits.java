@@ -20,9 +20,7 @@ public interface CpuLimits extends AutoCloseable {
   MemberCpus memberCpus();
 
   /** Present if members are pinned, and too few cores were idle. */
-  default Optional<CoreShortage> shortage() {
-    return Optional.empty();
-  }
+  Optional<CoreShortage> shortage();
 
   /**
    * Wraps a member's command to run within its CPU share.

@@ -145,7 +145,7 @@ public final class OthersOnCores {
         .toList();
   }
 
-  /** What the children that still run have used since the start, by process ID. */
+  /** The ticks of the children that still run, since the start, by process ID. */
   private Map<Long, Long> childTicks() {
     Map<Long, Long> used = new HashMap<>();
     children.forEach(

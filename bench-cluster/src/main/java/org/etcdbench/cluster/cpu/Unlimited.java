@@ -1,6 +1,7 @@
 package org.etcdbench.cluster.cpu;
 
 import java.util.List;
+import java.util.Optional;
 import org.etcdbench.core.result.MemberCpus;
 
 /**
@@ -12,6 +13,11 @@ record Unlimited(String why) implements CpuLimits {
   @Override
   public MemberCpus memberCpus() {
     return new MemberCpus(null, why, null);
+  }
+
+  @Override
+  public Optional<CoreShortage> shortage() {
+    return Optional.empty();
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -75,6 +76,11 @@ final class UserSystemd implements CpuLimits {
   @Override
   public MemberCpus memberCpus() {
     return share.by("limited to " + share.text() + " by the systemd user instance");
+  }
+
+  @Override
+  public Optional<CoreShortage> shortage() {
+    return Optional.empty();
   }
 
   @Override

@@ -7,11 +7,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.etcdbench.cluster.Cluster;
 import org.etcdbench.cluster.ClusterChanges;
 import org.etcdbench.cluster.ClusterException;
 import org.etcdbench.cluster.EtcdForTests;
+import org.etcdbench.cluster.cpu.CoreShortage;
 import org.etcdbench.cluster.cpu.CpuLimits;
 import org.etcdbench.cluster.grpc.Endpoint;
 import org.etcdbench.core.result.MemberCpus;
@@ -125,6 +127,11 @@ class LocalChangesIT {
     @Override
     public MemberCpus memberCpus() {
       return NONE.memberCpus();
+    }
+
+    @Override
+    public Optional<CoreShortage> shortage() {
+      return Optional.empty();
     }
 
     @Override

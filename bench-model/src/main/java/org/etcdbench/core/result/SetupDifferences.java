@@ -41,7 +41,7 @@ public final class SetupDifferences {
 
   private static final SetupDifferences WITHOUT_HISTORY = new SetupDifferences(Map.of());
 
-  /** What the rules need of a result or its summary. */
+  /** The parts of a result or its summary that the rules need. */
   private record Setup(
       ProfileSource profile,
       Instant startedAt,

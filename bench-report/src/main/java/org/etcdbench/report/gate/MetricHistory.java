@@ -25,7 +25,7 @@ final class MetricHistory {
    */
   record Rules(Metric metric, double tolerance, Optional<StartSpread> given, int window) {}
 
-  /** What the gate found in one result. */
+  /** The gate's judgment of the metric in one result. */
   enum Finding {
     USUAL,
     /** The metric departs from its level, in a result in which some metric clearly does. */

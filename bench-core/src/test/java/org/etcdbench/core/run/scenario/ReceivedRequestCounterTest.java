@@ -18,8 +18,6 @@ import org.junit.jupiter.api.Test;
 
 /** Each test makes 100 calls, from second 1 to second 3. */
 class ReceivedRequestCounterTest {
-  private static final DoubleUnaryOperator NONE = seconds -> 0;
-
   private final ManualTime time = new ManualTime();
   private final long startNs = time.nanoTime();
 
@@ -62,12 +60,13 @@ class ReceivedRequestCounterTest {
 
   @Test
   void waitsForRequestsThatArriveAfterTheLoad() throws InterruptedException {
-    assertThat(count(seconds -> Math.max(0, 10 * (seconds - 3.5)), NONE).forHalfOfCalls()).isTrue();
+    assertThat(count(seconds -> Math.max(0, 10 * (seconds - 3.5)), seconds -> 0).forHalfOfCalls())
+        .isTrue();
   }
 
   @Test
   void stopsWaitingForRequestsThatKeepArriving() throws InterruptedException {
-    assertThat(count(seconds -> Math.max(0, 4 * (seconds - 3)), NONE))
+    assertThat(count(seconds -> Math.max(0, 4 * (seconds - 3)), seconds -> 0))
         .isEqualTo(new ReceivedRequests(100, 40, 0));
   }
 
@@ -80,7 +79,7 @@ class ReceivedRequestCounterTest {
 
   @Test
   void doesNotBlameTheCodeForAnotherClientsRequests() throws InterruptedException {
-    ReceivedRequests received = count(seconds -> 1000 * seconds, NONE);
+    ReceivedRequests received = count(seconds -> 1000 * seconds, seconds -> 0);
 
     assertThat(received.requests()).isPositive();
     assertThat(received.ofCode()).isZero();
