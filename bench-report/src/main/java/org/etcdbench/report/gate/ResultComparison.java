@@ -364,7 +364,7 @@ final class ResultComparison {
   private static String hint(StartSpread.Unknown spread) {
     return "estimating the variation between restarts needs at least "
         + StartSpread.LEAST_RESULTS
-        + " earlier results from the same environment since the metric last changed, but there "
+        + " earlier results from the same environment, but there "
         + (spread.results() == 1 ? "is 1" : "are " + spread.results())
         + ". Collect "
         + spread.missing()
